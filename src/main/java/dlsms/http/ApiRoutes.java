@@ -3,10 +3,10 @@ package dlsms.http;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dlsms.core.model.value.Times;
-import dlsms.service.Failure;
+import dlsms.service.Blocking;
+import dlsms.service.FailureException;
 import dlsms.service.LocalTimeResolver;
 import dlsms.service.Problem;
-import dlsms.service.Result;
 import dlsms.service.grpc.DirectCalls;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
@@ -71,17 +71,15 @@ final class ApiRoutes {
     private void reparseInLocalZone(
             HttpBinding binding, RoutingContext context, Map<String, String> pathParameters, Message request) {
         Context eventLoop = context.vertx().getOrCreateContext();
-        timeResolver
-                .forSubject(RequestSubjects.of(request))
-                .thenAccept(result -> eventLoop.runOnContext(nothing -> {
-                    switch (result) {
-                        case Result.Ok<Function<LocalDateTime, Instant>>(var clock, var ignored) ->
-                            parseOrRefuse(binding, context, pathParameters, clock)
-                                    .ifPresent(reparsed -> call(binding, context, reparsed));
-                        case Result.Failed<Function<LocalDateTime, Instant>>(Failure failure, var ignored) ->
-                            Responses.sendProblem(context, Problem.of(failure));
-                    }
-                }));
+        Blocking.start(() -> {
+            try {
+                Function<LocalDateTime, Instant> zone = timeResolver.forSubject(RequestSubjects.of(request));
+                eventLoop.runOnContext(_ -> parseOrRefuse(binding, context, pathParameters, zone)
+                        .ifPresent(reparsed -> call(binding, context, reparsed)));
+            } catch (FailureException e) {
+                eventLoop.runOnContext(_ -> Responses.sendProblem(context, Problem.of(e.failure())));
+            }
+        });
     }
 
     /** Parses the request. If it is invalid, sends an error response and returns empty. */

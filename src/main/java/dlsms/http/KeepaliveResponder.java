@@ -1,6 +1,7 @@
 package dlsms.http;
 
 import com.google.protobuf.Message;
+import dlsms.service.Blocking;
 import dlsms.service.grpc.DirectCalls;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -77,7 +78,7 @@ final class KeepaliveResponder implements DirectCalls.Responder {
                 response.reset();
             } else if (!response.closed()) {
                 // The message may be too large to encode on the event loop.
-                Thread.startVirtualThread(() -> {
+                Blocking.startComputing(() -> {
                     Buffer json = encoder.apply(message.orElseThrow()).plain();
                     eventLoop.runOnContext(encoded -> response.end(json));
                 });

@@ -3,6 +3,7 @@ package dlsms.http;
 import com.google.protobuf.ByteString;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.Permit;
+import dlsms.service.Blocking;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
 import dlsms.service.Problem;
@@ -211,7 +212,7 @@ final class RequestBodies {
                 return;
             }
             if (isUpload) {
-                Thread.startVirtualThread(this::endUpload); // too much work for the event loop
+                Blocking.startComputing(this::endUpload); // too much work for the event loop
             } else if (decompress()) {
                 Buffer body = chunks.isEmpty() ? Buffer.buffer() : chunks.remove();
                 chunks.forEach(body::appendBuffer);

@@ -2,6 +2,7 @@ package dlsms.http;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.Message;
+import dlsms.service.Blocking;
 import dlsms.service.grpc.DirectCalls;
 import dlsms.service.grpc.IdentityCache;
 import dlsms.wire.v1.Session;
@@ -69,7 +70,7 @@ final class UnaryResponder implements DirectCalls.Responder {
                 && message.get().getSerializedSize() > INLINE_ENCODING_BYTES_MAX) {
             // Don't cache the response to a POST. No other caller could reuse it, so caching would only waste memory.
             boolean isShared = context.request().method() != HttpMethod.POST;
-            Thread.startVirtualThread(() -> {
+            Blocking.startComputing(() -> {
                 ResponseBody body = isShared ? cache.get(message.get()) : encoder.apply(message.get());
                 body.precompute();
                 eventLoop.runOnContext(nothing -> respond(completion, body));

@@ -25,14 +25,13 @@ final class NotificationStream implements NoticeFeed.Listener {
     }
 
     /** Attaches the subscription that supplies the notifications. */
-    synchronized NotificationStream attach(NoticeFeed.Subscription newSubscription) {
+    synchronized void attach(NoticeFeed.Subscription newSubscription) {
         subscription = Optional.of(newSubscription);
         if (isClosed) {
             newSubscription.close();
         } else {
             newSubscription.resume(); // the caller may have become ready before the subscription was attached
         }
-        return this;
     }
 
     private synchronized void onReady() {

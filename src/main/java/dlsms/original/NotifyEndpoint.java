@@ -1,5 +1,6 @@
 package dlsms.original;
 
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.feature.notices.NoticeFeed;
@@ -36,15 +37,15 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
         // Seat ids start at 1. Clients whose language has no optional numbers send 0 for "no seat".
         Optional<SeatId> seat =
                 Optional.of(request.getSeatId()).filter(id -> id != 0).map(SeatId::new);
-        Replies.send(
-                observer,
-                context -> waitlist.join(
-                        context.call(request.getRequestId()),
-                        context.user(request.getUserId()),
-                        new Waitlist.JoinRequest(seat, request.getBranch(), request.getDesiredTime())),
-                entry -> AddToWaitlistResponse.newBuilder()
-                        .setEntry(OriginalProtos.waitlistEntry(entry))
-                        .build());
+        Replies.send(observer, context -> {
+            WaitlistEntry entry = waitlist.join(
+                    context.call(request.getRequestId()),
+                    context.user(request.getUserId()),
+                    new Waitlist.JoinRequest(seat, request.getBranch(), request.getDesiredTime()));
+            return AddToWaitlistResponse.newBuilder()
+                    .setEntry(OriginalProtos.waitlistEntry(entry))
+                    .build();
+        });
     }
 
     @Override
@@ -62,34 +63,30 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
     @Override
     public void removeFromWaitlist(
             RemoveFromWaitlistRequest request, StreamObserver<RemoveFromWaitlistResponse> observer) {
-        Replies.send(
-                observer,
-                context ->
-                        waitlist.leave(context.call(request.getRequestId()), new WaitlistId(request.getWaitlistId())),
-                removedEntry -> RemoveFromWaitlistResponse.newBuilder()
-                        .setMessage("Removed from waitlist")
-                        .setId(removedEntry.id().value())
-                        .build());
+        Replies.send(observer, context -> {
+            WaitlistEntry removedEntry =
+                    waitlist.leave(context.call(request.getRequestId()), new WaitlistId(request.getWaitlistId()));
+            return RemoveFromWaitlistResponse.newBuilder()
+                    .setMessage("Removed from waitlist")
+                    .setId(removedEntry.id().value())
+                    .build();
+        });
     }
 
     @Override
     public void notifyUsers(NotifyUsersRequest request, StreamObserver<NotifyUsersResponse> observer) {
-        Replies.send(
-                observer,
-                context -> waitlist.notifyNext(
-                        context.call(request.getRequestId()), new SeatId(request.getSeatId()), request.getMessage()),
-                notifiedUser -> notifiedUser
-                        .map(NotifyEndpoint::notifiedResponse)
-                        .orElseGet(NotifyEndpoint::emptyWaitlistResponse));
+        Replies.send(observer, context -> {
+            Optional<Waitlist.NotifiedUser> notifiedUser = waitlist.notifyNext(
+                    context.call(request.getRequestId()), new SeatId(request.getSeatId()), request.getMessage());
+            return notifiedUser.map(NotifyEndpoint::notifiedResponse).orElseGet(NotifyEndpoint::emptyWaitlistResponse);
+        });
     }
 
     @Override
     public void watchNotifications(WatchNotificationsRequest request, StreamObserver<Notification> observer) {
         var stream = new NotificationStream((ServerCallStreamObserver<Notification>) observer);
         Replies.startStream(
-                observer,
-                context -> notices.listen(context.read(), request.getAfterId(), stream)
-                        .thenApply(result -> result.map(stream::attach)));
+                observer, context -> stream.attach(notices.listen(context.read(), request.getAfterId(), stream)));
     }
 
     private static NotifyUsersResponse notifiedResponse(Waitlist.NotifiedUser notifiedUser) {

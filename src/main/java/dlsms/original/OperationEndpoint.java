@@ -18,20 +18,18 @@ final class OperationEndpoint extends OperationServiceGrpc.OperationServiceImplB
 
     @Override
     public void submitOperation(OperationRequest request, StreamObserver<OperationResponse> observer) {
-        Replies.send(
-                observer,
-                context -> writeProbe.probe(
-                        context.call(request.getRequestId()), request.getOperation(), request.getSourceId()),
-                answer -> {
-                    var response = OperationResponse.newBuilder()
-                            .setSuccess(answer.problem().isEmpty())
-                            .setResult(answer.result())
-                            .setLeaderId(answer.leader());
-                    answer.problem()
-                            .ifPresent(problem -> response.setReason(problem.reason())
-                                    .putAllDetails(problem.details())
-                                    .setWhy(problem.text()));
-                    return response.build();
-                });
+        Replies.send(observer, context -> {
+            WriteProbe.ProbeResult answer = writeProbe.probe(
+                    context.call(request.getRequestId()), request.getOperation(), request.getSourceId());
+            var response = OperationResponse.newBuilder()
+                    .setSuccess(answer.problem().isEmpty())
+                    .setResult(answer.result())
+                    .setLeaderId(answer.leader());
+            answer.problem()
+                    .ifPresent(problem -> response.setReason(problem.reason())
+                            .putAllDetails(problem.details())
+                            .setWhy(problem.text()));
+            return response.build();
+        });
     }
 }

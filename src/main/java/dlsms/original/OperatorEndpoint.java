@@ -1,5 +1,6 @@
 package dlsms.original;
 
+import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Times;
 import dlsms.feature.account.Access;
@@ -15,7 +16,6 @@ import dlsms.feature.cluster.StateTime;
 import dlsms.feature.seats.Seats;
 import dlsms.integration.auth.TokenKeyFingerprints;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.library.AddSeatRequest;
 import dlsms.wire.library.AddSeatResponse;
@@ -45,7 +45,6 @@ import dlsms.wire.library.TransferLeadershipResponse;
 import dlsms.wire.library.VerifyProjectionRequest;
 import dlsms.wire.library.VerifyProjectionResponse;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Implements {@code library.OperatorService}. New clients use {@code dlsms.v1.OperatorService}, which calls the same
@@ -77,13 +76,13 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
 
     @Override
     public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> observer) {
-        Replies.send(
-                observer,
-                context -> cluster.status(context.read(), request.getWithStateHash()),
-                status -> OriginalProtos.status(status).toBuilder()
-                        .addAllTokenSecrets(fingerprints.localFingerprints())
-                        .addAllTokenSecretsDiffer(fingerprints.mismatchedNodes())
-                        .build());
+        Replies.send(observer, context -> {
+            var status = cluster.status(context.read(), request.getWithStateHash());
+            return OriginalProtos.status(status).toBuilder()
+                    .addAllTokenSecrets(fingerprints.localFingerprints())
+                    .addAllTokenSecretsDiffer(fingerprints.mismatchedNodes())
+                    .build();
+        });
     }
 
     @Override
@@ -98,12 +97,10 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     @Override
     public void transferLeadership(
             TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> observer) {
-        Replies.send(
-                observer,
-                context -> cluster.transferLeadership(context.read(), request.getTo()),
-                leader -> TransferLeadershipResponse.newBuilder()
-                        .setLeaderId(leader)
-                        .build());
+        Replies.send(observer, context -> {
+            String leader = cluster.transferLeadership(context.read(), request.getTo());
+            return TransferLeadershipResponse.newBuilder().setLeaderId(leader).build();
+        });
     }
 
     @Override
@@ -114,35 +111,33 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
                 request.getHasPower(),
                 request.getHasMonitor(),
                 request.getMaintenance());
-        Replies.send(
-                observer,
-                context -> seats.add(context.call(request.getRequestId()), command),
-                addedSeat -> AddSeatResponse.newBuilder()
-                        .setSeat(OriginalProtos.seat(addedSeat))
-                        .build());
+        Replies.send(observer, context -> {
+            Seats.SeatView addedSeat = seats.add(context.call(request.getRequestId()), command);
+            return AddSeatResponse.newBuilder()
+                    .setSeat(OriginalProtos.seat(addedSeat))
+                    .build();
+        });
     }
 
     @Override
     public void addStaff(AddStaffRequest request, StreamObserver<AddStaffResponse> observer) {
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
-        Replies.send(
-                observer,
-                context -> context.requireRecentSignIn()
-                        .then(recent -> accounts.addStaff(context.call(request.getRequestId()), registration)),
-                user -> AddStaffResponse.newBuilder()
-                        .setUserId(user.id().value())
-                        .build());
+        Replies.send(observer, context -> {
+            context.requireRecentSignIn();
+            User user = accounts.addStaff(context.call(request.getRequestId()), registration);
+            return AddStaffResponse.newBuilder().setUserId(user.id().value()).build();
+        });
     }
 
     @Override
     public void setTimeBack(SetTimeBackRequest request, StreamObserver<SetTimeBackResponse> observer) {
-        Replies.send(
-                observer,
-                context -> stateTime.setBack(context.call(request.getRequestId())),
-                result -> SetTimeBackResponse.newBuilder()
-                        .setTime(Times.format(result.now()))
-                        .setAheadMillis(result.ahead().toMillis())
-                        .build());
+        Replies.send(observer, context -> {
+            StateTime.ResetResult result = stateTime.setBack(context.call(request.getRequestId()));
+            return SetTimeBackResponse.newBuilder()
+                    .setTime(Times.format(result.now()))
+                    .setAheadMillis(result.ahead().toMillis())
+                    .build();
+        });
     }
 
     @Override
@@ -153,7 +148,8 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
 
     @Override
     public void listMembers(ListMembersRequest request, StreamObserver<ListMembersResponse> observer) {
-        Replies.send(observer, context -> members.list(), view -> {
+        Replies.send(observer, _ -> {
+            Members.View view = members.list();
             var response = ListMembersResponse.newBuilder().setLeaderId(view.leader());
             view.members().forEach(member -> response.addMembers(OriginalProtos.member(member)));
             return response.build();
@@ -162,14 +158,15 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
 
     @Override
     public void changeMember(ChangeMemberRequest request, StreamObserver<ChangeMemberResponse> observer) {
-        Replies.send(observer, context -> applyMemberChange(context.read(), request), view -> {
+        Replies.send(observer, context -> {
+            Members.View view = applyMemberChange(context.read(), request);
             var response = ChangeMemberResponse.newBuilder();
             view.members().forEach(member -> response.addMembers(OriginalProtos.member(member)));
             return response.build();
         });
     }
 
-    private CompletableFuture<Result<Members.View>> applyMemberChange(Call call, ChangeMemberRequest request) {
+    private Members.View applyMemberChange(Call call, ChangeMemberRequest request) {
         return switch (request.getChangeCase()) {
             case ADD ->
                 members.add(call, request.getAdd().getId(), request.getAdd().getAddress());
@@ -183,31 +180,31 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
 
     @Override
     public void getRetention(GetRetentionRequest request, StreamObserver<GetRetentionResponse> observer) {
-        Replies.send(
-                observer,
-                context -> retentionSettings.historyDays(context.read()),
-                days -> GetRetentionResponse.newBuilder().setDays(days).build());
+        Replies.send(observer, context -> {
+            int days = retentionSettings.historyDays(context.read());
+            return GetRetentionResponse.newBuilder().setDays(days).build();
+        });
     }
 
     @Override
     public void setRetention(SetRetentionRequest request, StreamObserver<SetRetentionResponse> observer) {
-        Replies.send(
-                observer,
-                context -> retentionSettings.setHistoryDays(context.call(request.getRequestId()), request.getDays()),
-                days -> SetRetentionResponse.newBuilder().setDays(days).build());
+        Replies.send(observer, context -> {
+            int days = retentionSettings.setHistoryDays(context.call(request.getRequestId()), request.getDays());
+            return SetRetentionResponse.newBuilder().setDays(days).build();
+        });
     }
 
     @Override
     public void rebuildProjection(
             RebuildProjectionRequest request, StreamObserver<RebuildProjectionResponse> observer) {
-        Replies.send(
-                observer,
-                context -> projections.rebuild(request.getAdopt()),
-                done -> RebuildProjectionResponse.getDefaultInstance());
+        Replies.send(observer, _ -> {
+            projections.rebuild(request.getAdopt());
+            return RebuildProjectionResponse.getDefaultInstance();
+        });
     }
 
     @Override
     public void verifyProjection(VerifyProjectionRequest request, StreamObserver<VerifyProjectionResponse> observer) {
-        Replies.send(observer, context -> projections.verify(request.getWholeHistory()), ProjectionProtos::report);
+        Replies.send(observer, _ -> ProjectionProtos.report(projections.verify(request.getWholeHistory())));
     }
 }

@@ -1,5 +1,6 @@
 package dlsms.original;
 
+import dlsms.core.model.Reservation;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.feature.reservations.ReservationList;
@@ -36,64 +37,65 @@ final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServic
     @Override
     public void createReservation(
             CreateReservationRequest request, StreamObserver<CreateReservationResponse> observer) {
-        Replies.send(
-                observer,
-                context -> reservations.reserve(
-                        context.call(request.getRequestId()),
-                        context.user(request.getUserId()),
-                        new SeatId(request.getSeatId()),
-                        request.getStartTime(),
-                        request.getEndTime()),
-                reservation -> CreateReservationResponse.newBuilder()
-                        .setReservation(OriginalProtos.reservation(reservation))
-                        .build());
+        Replies.send(observer, context -> {
+            Reservation reservation = reservations.reserve(
+                    context.call(request.getRequestId()),
+                    context.user(request.getUserId()),
+                    new SeatId(request.getSeatId()),
+                    request.getStartTime(),
+                    request.getEndTime());
+            return CreateReservationResponse.newBuilder()
+                    .setReservation(OriginalProtos.reservation(reservation))
+                    .build();
+        });
     }
 
     @Override
     public void getReservation(GetReservationRequest request, StreamObserver<GetReservationResponse> observer) {
-        Replies.send(
-                observer,
-                context -> reservations.get(context.read(), new ReservationId(request.getReservationId())),
-                details -> GetReservationResponse.newBuilder()
-                        .setReservation(OriginalProtos.reservationDetail(details))
-                        .build());
+        Replies.send(observer, context -> {
+            Reservations.Detail details =
+                    reservations.get(context.read(), new ReservationId(request.getReservationId()));
+            return GetReservationResponse.newBuilder()
+                    .setReservation(OriginalProtos.reservationDetail(details))
+                    .build();
+        });
     }
 
     @Override
     public void checkIn(CheckInRequest request, StreamObserver<CheckInResponse> observer) {
-        Replies.send(
-                observer,
-                context -> reservations.checkIn(
-                        context.call(request.getRequestId()), new ReservationId(request.getReservationId())),
-                checkedIn -> CheckInResponse.newBuilder()
-                        .setReservation(OriginalProtos.reservation(checkedIn))
-                        .build());
+        Replies.send(observer, context -> {
+            Reservation checkedIn = reservations.checkIn(
+                    context.call(request.getRequestId()), new ReservationId(request.getReservationId()));
+            return CheckInResponse.newBuilder()
+                    .setReservation(OriginalProtos.reservation(checkedIn))
+                    .build();
+        });
     }
 
     @Override
     public void extendReservation(
             ExtendReservationRequest request, StreamObserver<ExtendReservationResponse> observer) {
-        Replies.send(
-                observer,
-                context -> reservations.changeEnd(
-                        context.call(request.getRequestId()),
-                        new ReservationId(request.getReservationId()),
-                        request.getEndTime()),
-                extended -> ExtendReservationResponse.newBuilder()
-                        .setReservation(OriginalProtos.reservation(extended))
-                        .build());
+        Replies.send(observer, context -> {
+            Reservation extended = reservations.changeEnd(
+                    context.call(request.getRequestId()),
+                    new ReservationId(request.getReservationId()),
+                    request.getEndTime());
+            return ExtendReservationResponse.newBuilder()
+                    .setReservation(OriginalProtos.reservation(extended))
+                    .build();
+        });
     }
 
     @Override
     public void cancelReservation(
             CancelReservationRequest request, StreamObserver<CancelReservationResponse> observer) {
-        Replies.send(
-                observer,
-                context -> reservations.cancel(
-                        context.call(request.getRequestId()), new ReservationId(request.getReservationId())),
-                cancelled -> CancelReservationResponse.newBuilder()
-                        .setReservation(OriginalProtos.reservation(cancelled))
-                        .build());
+        Replies.send(observer, context -> {
+            Reservation cancelled = reservations.cancel(
+                    context.call(request.getRequestId()), new ReservationId(request.getReservationId()));
+            return CancelReservationResponse.newBuilder()
+                    .setReservation(OriginalProtos.reservation(cancelled))
+                    .build();
+        });
     }
 
     @Override

@@ -54,23 +54,23 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
 
     @Override
     public void getSeat(GetSeatRequest request, StreamObserver<GetSeatResponse> observer) {
-        Replies.send(
-                observer,
-                context -> seats.get(context.read(), new SeatId(request.getSeatId())),
-                view -> GetSeatResponse.newBuilder()
-                        .setSeat(OriginalProtos.seat(view))
-                        .addAllUpcomingReservations(upcomingReservations(view))
-                        .build());
+        Replies.send(observer, context -> {
+            Seats.SeatView view = seats.get(context.read(), new SeatId(request.getSeatId()));
+            return GetSeatResponse.newBuilder()
+                    .setSeat(OriginalProtos.seat(view))
+                    .addAllUpcomingReservations(upcomingReservations(view))
+                    .build();
+        });
     }
 
     @Override
     public void checkAvailability(
             CheckAvailabilityRequest request, StreamObserver<CheckAvailabilityResponse> observer) {
+        var seat = new SeatId(request.getSeatId());
         Replies.send(
                 observer,
-                context -> seats.availability(
-                        context.read(), new SeatId(request.getSeatId()), request.getStartTime(), request.getEndTime()),
-                SeatEndpoint::toAvailabilityResponse);
+                context -> toAvailabilityResponse(
+                        seats.availability(context.read(), seat, request.getStartTime(), request.getEndTime())));
     }
 
     @Override

@@ -16,14 +16,18 @@ import java.util.concurrent.CompletableFuture;
 record ClusterWrongPasswordCounter(Node node, PeerLinks links) implements WrongPasswordCounter {
 
     @Override
-    public CompletableFuture<Duration> countAttempt(String account, int attemptsMax, Duration resetAfter) {
-        Optional<NodeId> leader =
-                node.isLeader() ? Optional.empty() : node.leader().map(NodeId::new);
-        return links.countAttempt(leader, new SignInAttemptCounter.Attempt(account, attemptsMax, resetAfter));
+    public Duration countAttempt(String account, int attemptsMax, Duration resetAfter) {
+        return sendToLeader(account, attemptsMax, resetAfter).join();
     }
 
     @Override
     public void reset(String account) {
-        countAttempt(account, 0, Duration.ZERO);
+        sendToLeader(account, 0, Duration.ZERO);
+    }
+
+    private CompletableFuture<Duration> sendToLeader(String account, int attemptsMax, Duration resetAfter) {
+        Optional<NodeId> leader =
+                node.isLeader() ? Optional.empty() : node.leader().map(NodeId::new);
+        return links.countAttempt(leader, new SignInAttemptCounter.Attempt(account, attemptsMax, resetAfter));
     }
 }

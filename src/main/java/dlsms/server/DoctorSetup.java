@@ -133,10 +133,7 @@ public final class DoctorSetup {
     }
 
     private static HealthCheck mailServerCheck(MailSettings mail, MessageQueues queues) {
-        return connectionCheck(
-                CheckTopic.EMAIL,
-                "the mail server " + mail.server(),
-                () -> queues.mailProblem().join());
+        return connectionCheck(CheckTopic.EMAIL, "the mail server " + mail.server(), queues::mailProblem);
     }
 
     private static Optional<HealthCheck> bounceMailboxCheck(MailSettings mail) {

@@ -4,17 +4,18 @@ import dlsms.core.backup.PostBackupErasures;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /** Re-erases accounts that a restore has brought back; see {@link PostBackupErasures}. Not thread-safe. */
 final class ErasureRepeater {
@@ -36,21 +37,32 @@ final class ErasureRepeater {
         if (pendingUsers.isEmpty() || !gateway.node().isLeader()) {
             return;
         }
-        Map<UserId, CompletableFuture<Boolean>> erasureResults = new HashMap<>();
-        pendingUsers.stream().limit(ERASURES_PER_RUN_MAX).forEach(user -> erasureResults.put(user, erase(user)));
-        pendingUsers.removeIf(user ->
-                erasureResults.containsKey(user) && erasureResults.get(user).join());
+        // In parallel, so that the erasures share disk writes.
+        Map<UserId, Future<Boolean>> erasures = new HashMap<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            pendingUsers.stream()
+                    .limit(ERASURES_PER_RUN_MAX)
+                    .forEach(user -> erasures.put(user, threads.submit(() -> erase(user))));
+        }
+        pendingUsers.removeIf(user -> erasures.containsKey(user) && Blocking.await(erasures.get(user)));
         if (pendingUsers.isEmpty()) {
             PostBackupErasures.clearPending(dataDir);
         }
     }
 
-    /** Erases an account. The future completes with true if the account is now erased. */
-    private CompletableFuture<Boolean> erase(UserId user) {
+    /** Erases an account. Returns whether the account is now erased. */
+    private boolean erase(UserId user) {
         Call call = Call.bySystem("", TIMEOUT);
-        return gateway.propose(call, new LibraryCommand.EraseUser(user), CommandAnswer::outcome)
-                .thenCompose(any -> gateway.read(
-                        call, state -> state.user(user).map(User::isErased).orElse(true)))
-                .thenApply(result -> result instanceof Result.Ok<Boolean> ok && ok.value());
+        try {
+            gateway.propose(call, new LibraryCommand.EraseUser(user));
+        } catch (FailureException _) {
+            // The account may be erased all the same, which the read shows.
+        }
+        try {
+            return gateway.read(
+                    call, state -> state.user(user).map(User::isErased).orElse(true));
+        } catch (FailureException _) {
+            return false;
+        }
     }
 }

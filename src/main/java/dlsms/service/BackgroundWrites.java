@@ -1,11 +1,9 @@
 package dlsms.service;
 
 import dlsms.core.model.Actor;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.command.LibraryCommand;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,41 +28,40 @@ public final class BackgroundWrites {
     }
 
     /**
-     * Proposes a command, and returns the result of the first attempt.
+     * Proposes a command, and returns after the first attempt, whatever its outcome.
      *
      * @param onDone runs after the last attempt
      */
-    public CompletableFuture<Result<Outcome>> propose(Actor actor, LibraryCommand command, Runnable onDone) {
+    public void propose(Actor actor, LibraryCommand command, Runnable onDone) {
         var call = new Call(actor, UUID.randomUUID().toString(), ATTEMPT_TIMEOUT, Call.Freshness.LINEARIZABLE);
-        return proposeOnce(call, command).whenComplete((result, error) -> {
-            if (!isUnanswered(result)) {
-                onDone.run();
-            } else if (retrySlots.tryAcquire()) {
-                retry(call, command, onDone);
-            } else {
-                LOG.warn("event=write-dropped command={}", command.getClass().getSimpleName());
-                onDone.run();
-            }
-        });
+        if (isDecided(call, command)) {
+            onDone.run();
+        } else if (retrySlots.tryAcquire()) {
+            Blocking.start(() -> retry(call, command, onDone));
+        } else {
+            LOG.warn("event=write-dropped command={}", command.getClass().getSimpleName());
+            onDone.run();
+        }
     }
 
     private void retry(Call call, LibraryCommand command, Runnable onDone) {
-        gateway.delayedExecutor(RETRY_DELAY_MILLIS)
-                .execute(() -> proposeOnce(call, command).whenComplete((result, error) -> {
-                    if (isUnanswered(result) && !gateway.isClosed()) {
-                        retry(call, command, onDone);
-                    } else {
-                        retrySlots.release();
-                        onDone.run();
-                    }
-                }));
+        try {
+            do {
+                Blocking.sleep(RETRY_DELAY_MILLIS);
+            } while (!gateway.isClosed() && !isDecided(call, command));
+        } finally {
+            retrySlots.release();
+            onDone.run();
+        }
     }
 
-    private CompletableFuture<Result<Outcome>> proposeOnce(Call call, LibraryCommand command) {
-        return gateway.propose(call, command, answer -> answer.outcome());
-    }
-
-    private static boolean isUnanswered(Result<Outcome> result) {
-        return result instanceof Result.Failed<Outcome> failed && !(failed.failure() instanceof Failure.Rejected);
+    /** Proposes the command once, and returns whether the rules have accepted or refused it. */
+    private boolean isDecided(Call call, LibraryCommand command) {
+        try {
+            gateway.propose(call, command);
+            return true;
+        } catch (FailureException e) {
+            return e.failure() instanceof Failure.Rejected;
+        }
     }
 }

@@ -20,6 +20,7 @@ import java.util.function.BooleanSupplier;
  * @param address the caller's address
  * @param inputHash a hash of the request message, or empty; see {@link Gateway#orOriginalOutcome}
  * @param expectedRevision the revision that the settings must have for the call to change them, or empty for any
+ * @param basis what the call has read and written so far, which its copies share
  */
 public record Call(
         Actor actor,
@@ -29,7 +30,8 @@ public record Call(
         BooleanSupplier isCancelled,
         CallerAddress address,
         String inputHash,
-        String expectedRevision) {
+        String expectedRevision,
+        Basis basis) {
 
     public Call(
             Actor actor,
@@ -38,19 +40,7 @@ public record Call(
             Freshness freshness,
             BooleanSupplier isCancelled,
             CallerAddress address) {
-        this(actor, requestId, timeout, freshness, isCancelled, address, "");
-    }
-
-    /** Creates a call without a precondition. */
-    public Call(
-            Actor actor,
-            String requestId,
-            Duration timeout,
-            Freshness freshness,
-            BooleanSupplier isCancelled,
-            CallerAddress address,
-            String inputHash) {
-        this(actor, requestId, timeout, freshness, isCancelled, address, inputHash, "");
+        this(actor, requestId, timeout, freshness, isCancelled, address, "", "", new Basis());
     }
 
     /** Creates a call that is never cancelled and whose address is unknown. */
@@ -80,13 +70,20 @@ public record Call(
         return new Call(Actor.SYSTEM, requestId, timeout, Freshness.LINEARIZABLE);
     }
 
+    /** Returns a call that the cluster makes on its own behalf, and on which the response to this one is based. */
+    public Call asSystem() {
+        return new Call(
+                Actor.SYSTEM, "", timeout, Freshness.LINEARIZABLE, () -> false, CallerAddress.UNKNOWN, "", "", basis);
+    }
+
     /** Returns a copy of this call with an authenticated user as the actor. */
     public Call withActor(User user) {
         return withActor(Actor.of(user));
     }
 
     public Call withActor(Actor newActor) {
-        return new Call(newActor, requestId, timeout, freshness, isCancelled, address, inputHash, expectedRevision);
+        return new Call(
+                newActor, requestId, timeout, freshness, isCancelled, address, inputHash, expectedRevision, basis);
     }
 
     /** Returns a copy of this call with a reason to show to the affected users. */
@@ -99,12 +96,13 @@ public record Call(
                 isCancelled,
                 address,
                 inputHash,
-                expectedRevision);
+                expectedRevision,
+                basis);
     }
 
     /** Returns a copy of this call with a different request id, for one step of a larger operation. */
     public Call withRequestId(String newRequestId) {
-        return new Call(actor, newRequestId, timeout, freshness, isCancelled, address);
+        return new Call(actor, newRequestId, timeout, freshness, isCancelled, address, "", "", basis);
     }
 
     /**
@@ -124,12 +122,12 @@ public record Call(
      * changed and the same request now results in a different command.
      */
     public Call withInputHash(String hash) {
-        return new Call(actor, requestId, timeout, freshness, isCancelled, address, hash, expectedRevision);
+        return new Call(actor, requestId, timeout, freshness, isCancelled, address, hash, expectedRevision, basis);
     }
 
     /** Returns a copy of this call that changes settings only if they have this revision, unless it is empty. */
     public Call withExpectedRevision(String revision) {
-        return new Call(actor, requestId, timeout, freshness, isCancelled, address, inputHash, revision);
+        return new Call(actor, requestId, timeout, freshness, isCancelled, address, inputHash, revision, basis);
     }
 
     /** Returns whether the caller has read the settings that it changes. Only then may it remove what it omits. */
@@ -139,7 +137,22 @@ public record Call(
 
     /** Returns a copy of this call with the given remaining time as its timeout. */
     public Call withTimeout(Duration remainingTime) {
-        return new Call(actor, requestId, remainingTime, freshness, isCancelled, address, inputHash, expectedRevision);
+        return new Call(
+                actor, requestId, remainingTime, freshness, isCancelled, address, inputHash, expectedRevision, basis);
+    }
+
+    /** Returns a copy of this call whose reads and writes aren't recorded in this call's {@link #basis}. */
+    public Call withOwnBasis() {
+        return new Call(
+                actor, requestId, timeout, freshness, isCancelled, address, inputHash, expectedRevision, new Basis());
+    }
+
+    /**
+     * Returns a copy of this call that reads this node's state, once that includes what the call has read or written so
+     * far. This saves asking the leader again.
+     */
+    public Call withLocalRead() {
+        return withLocalRead(basis.index());
     }
 
     /** Returns a copy of this call that reads this node's possibly stale state, once {@code minIndex} is applied. */
@@ -152,7 +165,8 @@ public record Call(
                 isCancelled,
                 address,
                 inputHash,
-                expectedRevision);
+                expectedRevision,
+                basis);
     }
 
     /**
@@ -161,7 +175,7 @@ public record Call(
      */
     public Call withBatchedRead() {
         var batched = new Freshness(freshness.stale(), freshness.minIndex(), true);
-        return new Call(actor, requestId, timeout, batched, isCancelled, address, inputHash, expectedRevision);
+        return new Call(actor, requestId, timeout, batched, isCancelled, address, inputHash, expectedRevision, basis);
     }
 
     /** Returns the deadline of this call, counting the timeout from now. */

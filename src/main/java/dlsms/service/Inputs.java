@@ -16,23 +16,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Validates input from callers before it is used. Each failure names the invalid field. */
+/**
+ * Validates input from callers before it is used. Each failure names the invalid field. The methods that parse a value
+ * throw it, and the others return it for {@link #check}.
+ */
 public final class Inputs {
 
     private Inputs() {}
 
-    /** The result of a successful validation. */
-    public record Success() {}
-
-    /** Returns the first failure, or success if there is none. */
+    /** Throws the first failure, if there is one. */
     @SafeVarargs
-    public static Result<Success> check(Optional<Failure>... problems) {
+    public static void check(Optional<Failure>... problems) {
         for (Optional<Failure> problem : problems) {
             if (problem.isPresent()) {
-                return Result.failed(problem.get());
+                throw new FailureException(problem.get());
             }
         }
-        return Result.ok(new Success());
     }
 
     /** Validates an optional string. */
@@ -72,12 +71,11 @@ public final class Inputs {
     }
 
     /** Parses the id of one of the library's own seat features. The feature need not exist. */
-    public static Result<SeatFeature> ownFeature(String field, String id) {
+    public static SeatFeature ownFeature(String field, String id) {
         return SeatFeature.of(id)
                 .filter(SeatFeature::isOwn)
-                .map(Result::ok)
-                .orElseGet(() -> Result.failed(
-                        invalid(field, "the id of the library's own feature is " + SeatFeature.OWN_ID_FORMAT)));
+                .orElseThrow(
+                        () -> badValue(field, "the id of the library's own feature is " + SeatFeature.OWN_ID_FORMAT));
     }
 
     /** Validates the branch, area and group to which a setting applies. */
@@ -105,29 +103,28 @@ public final class Inputs {
     }
 
     /** Parses a required time. */
-    public static Result<Instant> time(String field, String text) {
-        return Times.parse(text)
-                .map(Result::ok)
-                .orElseGet(() -> Result.failed(
-                        Failure.Invalid.of(Failure.InvalidReason.BAD_TIME, field, Times.errorMessage(field))));
+    public static Instant time(String field, String text) {
+        return Times.parse(text).orElseThrow(() -> badTime(field, Times.errorMessage(field)));
     }
 
     /** Parses a required time slot. Only checks the syntax; the rules decide whether the slot is acceptable. */
-    public static Result<Slot> slot(String start, String end) {
-        return time("start_time", start).flatMap(from -> time("end_time", end).map(to -> new Slot(from, to)));
+    public static Slot slot(String start, String end) {
+        return new Slot(time("start_time", start), time("end_time", end));
     }
 
     /**
      * Parses an optional time window. Either both ends or neither must be given, and the start must precede the end.
      */
-    public static Result<Optional<Slot>> window(String start, String end) {
-        if (start.isEmpty() && end.isEmpty()) {
-            return Result.ok(Optional.empty());
+    public static Optional<Slot> window(String start, String end) {
+        return start.isEmpty() && end.isEmpty() ? Optional.empty() : Optional.of(ordered(slot(start, end)));
+    }
+
+    /** Returns the slot if its start precedes its end. */
+    public static Slot ordered(Slot slot) {
+        if (!slot.start().isBefore(slot.end())) {
+            throw new FailureException(Refusal.END_NOT_AFTER_START);
         }
-        return slot(start, end)
-                .flatMap(slot -> slot.start().isBefore(slot.end())
-                        ? Result.ok(Optional.of(slot))
-                        : Result.failed(new Failure.Rejected(Refusal.END_NOT_AFTER_START.rejected())));
+        return slot;
     }
 
     /** Checks that an integer is between {@code min} and {@code max}, inclusive. */
@@ -141,14 +138,28 @@ public final class Inputs {
     }
 
     /** Parses a date. The year must be from 1 to 9999, which is the range of timestamps in responses. */
-    public static Result<LocalDate> date(String field, String text) {
-        Result<LocalDate> invalidDate = Result.failed(invalid(field, "'" + text + "' is no date, such as 2026-12-25"));
+    public static LocalDate date(String field, String text) {
         try {
             LocalDate date = LocalDate.parse(text.strip());
-            return date.getYear() >= 1 && date.getYear() <= 9_999 ? Result.ok(date) : invalidDate;
-        } catch (DateTimeParseException e) {
-            return invalidDate;
+            if (date.getYear() < 1 || date.getYear() > 9_999) {
+                throw badDate(field, text);
+            }
+            return date;
+        } catch (DateTimeParseException _) {
+            throw badDate(field, text);
         }
+    }
+
+    private static FailureException badDate(String field, String text) {
+        return badValue(field, "'" + text + "' is no date, such as 2026-12-25");
+    }
+
+    public static FailureException badValue(String field, String problem) {
+        return new FailureException(invalid(field, problem));
+    }
+
+    public static FailureException badTime(String field, String problem) {
+        return new FailureException(Failure.Invalid.of(Failure.InvalidReason.BAD_TIME, field, problem));
     }
 
     public static Failure invalid(String field, String problem) {

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -38,14 +37,12 @@ public final class LocalTimeResolver {
     public record Subject(Optional<SeatId> seat, Optional<ReservationId> reservation, Optional<String> branch) {}
 
     /** Returns a function that converts the subject's local time to an instant. Fails if no time zone is set. */
-    public CompletableFuture<Result<Function<LocalDateTime, Instant>>> forSubject(Subject subject) {
+    public Function<LocalDateTime, Instant> forSubject(Subject subject) {
         return gateway.read(Call.bySystem("", TIMEOUT), state -> {
-                    Scope scope = findScope(state, subject);
-                    return Inputs.check(requireZone(state.calendars().hasZone(scope)))
-                            .<Function<LocalDateTime, Instant>>map(
-                                    valid -> state.calendars().at(scope).zone()::toInstant);
-                })
-                .thenApply(result -> result.flatMap(found -> found));
+            Scope scope = findScope(state, subject);
+            Inputs.check(requireZone(state.calendars().hasZone(scope)));
+            return state.calendars().at(scope).zone()::toInstant;
+        });
     }
 
     /**

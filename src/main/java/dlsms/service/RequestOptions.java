@@ -19,17 +19,17 @@ public record RequestOptions(String requestId, Call.Freshness freshness) {
     private static final Pattern NUMBER_PATTERN = Pattern.compile("[0-9]{1,18}");
 
     /** @param metadata returns the value of a metadata key, or empty if the caller didn't send the key */
-    static Result<RequestOptions> read(Function<String, Optional<String>> metadata) {
+    static RequestOptions read(Function<String, Optional<String>> metadata) {
         String minIndex = metadata.apply(MIN_INDEX).orElse("");
         if (!minIndex.isEmpty() && !NUMBER_PATTERN.matcher(minIndex).matches()) {
-            return Result.failed(invalidValue(MIN_INDEX, "a number that is not negative"));
+            throw new FailureException(invalidValue(MIN_INDEX, "a number that is not negative"));
         }
         long index = minIndex.isEmpty() ? 0 : Long.parseLong(minIndex);
         String requestId = metadata.apply(REQUEST_ID).orElse("");
         return switch (metadata.apply(CONSISTENCY).orElse("")) {
-            case "", "linearizable" -> Result.ok(new RequestOptions(requestId, new Call.Freshness(false, index)));
-            case "stale" -> Result.ok(new RequestOptions(requestId, new Call.Freshness(true, index)));
-            default -> Result.failed(invalidValue(CONSISTENCY, "'linearizable' or 'stale'"));
+            case "", "linearizable" -> new RequestOptions(requestId, new Call.Freshness(false, index));
+            case "stale" -> new RequestOptions(requestId, new Call.Freshness(true, index));
+            default -> throw new FailureException(invalidValue(CONSISTENCY, "'linearizable' or 'stale'"));
         };
     }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -197,13 +198,34 @@ class ArchitectureTest {
     @Test
     void virtualThreadsAreOnlyForTheWorkOfEachCall() {
         assertThat(callersOf("ofVirtual|startVirtualThread|newVirtualThreadPerTaskExecutor"))
-                .containsOnly("Gateway", "Replies", "RequestBodies", "KeepaliveResponder", "UnaryResponder");
+                .containsOnly("Blocking", "ErasureRepeater", "PushSender");
+    }
+
+    /** Use cases block. Futures remain only where a thread for each call would not do. */
+    @Test
+    void useCasesHaveNoFutures() {
+        var sharedByCalls = List.of("SeatLists", "Seats", "SharedRead", "NoticeList", "MailSender", "HealthCheck");
+        var outlivingTheCall = List.of("ImportQueue", "Bootstrap");
+        var askingAllNodesAtOnce = List.of("Doctor", "LiveCluster", "StateComparison");
+
+        assertThat(classes.stream()
+                        .filter(each -> each.getPackageName().matches("dlsms\\.(feature|original)\\b.*"))
+                        .filter(each -> calls(each)
+                                .anyMatch(call -> call.getTargetOwner().isEquivalentTo(CompletableFuture.class)))
+                        .map(ArchitectureTest::outerName))
+                .hasSameElementsAs(Stream.of(sharedByCalls, outlivingTheCall, askingAllNodesAtOnce)
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    private static String outerName(JavaClass type) {
+        return type.getName().replaceAll(".*\\.|\\$.*", "");
     }
 
     private Stream<String> callersOf(String methods) {
         return classes.stream()
                 .filter(each -> calls(each).anyMatch(call -> call.getName().matches(methods)))
-                .map(each -> each.getName().replaceAll(".*\\.|\\$.*", ""));
+                .map(ArchitectureTest::outerName);
     }
 
     @Test

@@ -8,7 +8,6 @@ import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Role;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -23,15 +22,11 @@ public record JsonCalls(WebNode node, String token) {
     /** Registers a student whose ID and name are {@code id}. */
     public static JsonCalls student(WebNode node, String id) {
         var register = new LibraryCommand.Register(id, id, "hash", Role.STUDENT);
-        var made = (Result.Ok<User>) node.testNode
+        User made = node.testNode
                 .gateway
-                .propose(
-                        Call.bySystem("", Duration.ofMinutes(1)),
-                        register,
-                        Outcome.Registered.class,
-                        Outcome.Registered::user)
-                .join();
-        return new JsonCalls(node, node.token(made.value().number(), Role.STUDENT));
+                .propose(Call.bySystem("", Duration.ofMinutes(1)), register, Outcome.Registered.class)
+                .user();
+        return new JsonCalls(node, node.token(made.number(), Role.STUDENT));
     }
 
     /** Registers a student, and has staff change the account. */

@@ -8,7 +8,6 @@ import dlsms.core.model.value.Permission;
 import dlsms.http.ApiMethodInvoker.Endpoint;
 import dlsms.http.ApiMethodInvoker.Response;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRule.Callers;
 import dlsms.tier.Tier;
@@ -201,11 +200,7 @@ class PermissionsIT {
     }
 
     private static long stateHash() {
-        return ((Result.Ok<Long>) node.testNode
-                        .gateway
-                        .read(Call.bySystem("", Duration.ofMinutes(1)), LibraryState::hash)
-                        .join())
-                .value();
+        return node.testNode.gateway.read(Call.bySystem("", Duration.ofMinutes(1)), LibraryState::hash);
     }
 
     /** If this fails, copy target/permissions.md into docs/api/api.md. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.state.LibraryState;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import java.io.IOException;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -64,11 +63,7 @@ public abstract class SingleNodeTestBase {
     }
 
     private long stateHash() {
-        Result<Long> hash = node.testNode
-                .gateway
-                .read(Call.bySystem("", Duration.ofMinutes(1)), LibraryState::hash)
-                .join();
-        return ((Result.Ok<Long>) hash).value();
+        return node.testNode.gateway.read(Call.bySystem("", Duration.ofMinutes(1)), LibraryState::hash);
     }
 
     @AfterEach

@@ -306,8 +306,6 @@ public final class WebNode implements AutoCloseable {
     /** Marks a user's email address as bounced, as the leader does after a bounce report. */
     public void bounce(int user, String email) {
         var mark = new LibraryCommand.MarkAddress(new UserId(user), email, true);
-        testNode.gateway
-                .propose(Call.bySystem("", Duration.ofSeconds(20)), mark, answer -> true)
-                .join();
+        testNode.gateway.propose(Call.bySystem("", Duration.ofSeconds(20)), mark);
     }
 }

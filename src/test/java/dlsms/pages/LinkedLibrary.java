@@ -16,7 +16,6 @@ import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,15 +86,9 @@ final class LinkedLibrary implements AutoCloseable {
         fixture.travelTo(time);
         await(
                 "the deadlines",
-                () -> node.testNode
-                        .gateway
-                        .read(
-                                Call.bySystem("", WAIT_MAX),
-                                state -> state.nextDeadline()
-                                        .filter(time::isAfter)
-                                        .isEmpty())
-                        .thenApply(result -> result instanceof Result.Ok<Boolean> ok && ok.value())
-                        .join());
+                () -> node.testNode.gateway.read(
+                        Call.bySystem("", WAIT_MAX),
+                        state -> state.nextDeadline().filter(time::isAfter).isEmpty()));
     }
 
     JsonCalls staff() {

@@ -14,7 +14,6 @@ import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.pages.OfferComparison.Intended;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -223,7 +222,7 @@ class OfferedTimesTest {
 
     private <T> T read(Function<LibraryState, T> query) {
         Call call = Call.bySystem("", Duration.ofMinutes(1));
-        return ((Result.Ok<T>) node.testNode.gateway.read(call, query).join()).value();
+        return node.testNode.gateway.read(call, query);
     }
 
     private static Instant at(LocalDate day, LocalTime time) {

@@ -189,10 +189,7 @@ class StaffSetupTest {
                 Optional.empty(), new TreeMap<>(Map.of(DayOfWeek.MONDAY, List.of(OpenSpan.of(435, 720)))));
         var hours = new LibraryCommand.SetOpeningHours(
                 new Scope("Quay", ""), Optional.of(week), new TreeMap<>(), new TreeSet<>(), false);
-        node.testNode
-                .gateway
-                .change(Call.bySystem("", Duration.ofMinutes(1)), hours, OpeningHours.class)
-                .join();
+        node.testNode.gateway.change(Call.bySystem("", Duration.ofMinutes(1)), hours, OpeningHours.class);
         browser.open(node.uri("/staff"));
         browser.press(".no-zone button");
         checkLayout("zone");

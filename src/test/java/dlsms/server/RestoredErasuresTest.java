@@ -12,7 +12,6 @@ import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.storage.DecodedRecords;
 import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;
@@ -45,9 +44,7 @@ class RestoredErasuresTest {
         try (var node = TestNode.withSampleData(old)) {
             Files.write(backup, DecodedRecords.backup(node.database()));
             var erase = new LibraryCommand.EraseUser(new UserId(2));
-            node.gateway
-                    .propose(Call.bySystem("", Duration.ofMinutes(1)), erase, CommandAnswer::outcome)
-                    .join();
+            node.gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), erase);
         }
         assertThatThrownBy(() -> restore(backup, folder.resolve("unknowing"), Optional.empty()))
                 .hasMessageContainingAll("--erasures-from", "--no-newer-folder");
@@ -120,9 +117,7 @@ class RestoredErasuresTest {
             Files.write(backup, DecodedRecords.backup(node.database()));
             var row = new LibraryCommand.UserRow("S2021002", UserChange.NONE.withBlocked(Optional.of(true)), "");
             var block = new LibraryCommand.ImportUsers(List.of(row), 3);
-            node.gateway
-                    .propose(Call.bySystem("", Duration.ofMinutes(1)), block, CommandAnswer::outcome)
-                    .join();
+            node.gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), block);
         }
 
         restore(backup, folder.resolve("new"), Optional.of(old));
@@ -134,9 +129,7 @@ class RestoredErasuresTest {
         try (var node = TestNode.withSampleData(old)) {
             Files.write(backup, DecodedRecords.backup(node.database()));
             var block = new LibraryCommand.ChangeUser(new UserId(2), UserChange.NONE.withBlocked(Optional.of(true)));
-            node.gateway
-                    .propose(Call.bySystem("", Duration.ofMinutes(1)), block, CommandAnswer::outcome)
-                    .join();
+            node.gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), block);
         }
         restore(backup, folder.resolve("newer"), Optional.of(old));
         assertThat(blockedUsers(folder.resolve("newer")))

@@ -13,7 +13,6 @@ import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.StoppedFolder;
@@ -69,9 +68,7 @@ class RestoredKeysTest {
                         new UserId(user),
                         "https://127.0.0.1/" + user,
                         Optional.of(new PushSubscription.Keys("key", "auth")));
-                node.gateway
-                        .propose(Call.bySystem("", Duration.ofMinutes(1)), subscribe, CommandAnswer::outcome)
-                        .join();
+                node.gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), subscribe);
             }
         }
     }
@@ -238,12 +235,10 @@ class RestoredKeysTest {
         Instant signIn = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         var user = new UserId(1);
         try (var node = TestNode.withSampleData(folder.resolve("old"))) {
-            node.gateway
-                    .change(
-                            Call.bySystem("", Duration.ofMinutes(1)),
-                            new PrivacyCommand.EndSession(user, signIn, Optional.empty()),
-                            User.class)
-                    .join();
+            node.gateway.change(
+                    Call.bySystem("", Duration.ofMinutes(1)),
+                    new PrivacyCommand.EndSession(user, signIn, Optional.empty()),
+                    User.class);
         }
 
         DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old")));

@@ -1,5 +1,6 @@
 package dlsms.service;
 
+import static dlsms.service.UseCaseCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +10,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.CommandAnswer;
+import dlsms.engine.node.NodeSettings;
 import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.port.Deadline;
 import dlsms.engine.port.Peers;
@@ -19,6 +21,7 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.feature.cluster.WriteProbe;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -26,11 +29,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,13 +59,22 @@ class ForwardingTest {
 
     private final FarLeader leader = new FarLeader();
     private final ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicBoolean isLeaderUp = new AtomicBoolean(true);
     private TestNode one;
 
     @BeforeEach
     void start() {
         one = TestNode.oneOfThree(folder, leader);
         var heartbeat = new Message.Append(1, LogPosition.NONE, 0, List.of(), 0, 0);
-        heart.scheduleAtFixedRate(() -> one.node().receive(LEADER, heartbeat), 0, 10, TimeUnit.MILLISECONDS);
+        heart.scheduleAtFixedRate(
+                () -> {
+                    if (isLeaderUp.get()) {
+                        one.node().receive(LEADER, heartbeat);
+                    }
+                },
+                0,
+                10,
+                TimeUnit.MILLISECONDS);
         await().until(() -> one.node().leader().isPresent());
     }
 
@@ -72,7 +88,7 @@ class ForwardingTest {
     void commandNotAcceptedByTheLeaderIsRetried() {
         leader.will(NOT_TAKEN, NOT_TAKEN, DONE);
 
-        assertThat(submit("")).isEqualTo(new Result.Ok<>(new WriteProbe.CommittedProbe("x", 7, 1, "n2"), 7));
+        assertThat(submit("")).isEqualTo(new WriteProbe.CommittedProbe("x", 7, 1, "n2"));
         assertThat(leader.forwarded).hasSize(3);
     }
 
@@ -80,7 +96,7 @@ class ForwardingTest {
     void commandWithAnUnknownOutcomeIsRetriedIfItHasARequestId() {
         leader.will(LINK_BROKE, DONE);
 
-        assertThat(submit("probe-1")).isInstanceOf(Result.Ok.class);
+        assertThat(submit("probe-1").text()).isEqualTo("x");
         assertThat(leader.forwarded)
                 .hasSize(2)
                 .allMatch(command -> CommandCodec.decode(command).requestId().equals("probe-1"));
@@ -90,9 +106,8 @@ class ForwardingTest {
     void unknownOutcomeIsReportedIfThereIsNoRequestId() {
         leader.will(LINK_BROKE, DONE);
 
-        assertThat(submit(""))
-                .isEqualTo(new Result.Failed<>(
-                        new Failure.Unavailable(Failure.Reason.OUTCOME_UNKNOWN, "the link broke"), 0));
+        assertThat(failure(() -> submit("")))
+                .isEqualTo(new Failure.Unavailable(Failure.Reason.OUTCOME_UNKNOWN, "the link broke"));
         assertThat(leader.forwarded).hasSize(1);
     }
 
@@ -100,7 +115,7 @@ class ForwardingTest {
     void commandIsNotRetriedOnABusyLeader() {
         leader.will(new ProposalOutcome.Busy("proposalsMax", 320), DONE);
 
-        assertThat(submit("probe-2")).isEqualTo(new Result.Failed<>(new Failure.Busy("proposalsMax", 320), 0));
+        assertThat(failure(() -> submit("probe-2"))).isEqualTo(new Failure.Busy("proposalsMax", 320));
         assertThat(leader.forwarded).hasSize(1);
     }
 
@@ -108,29 +123,52 @@ class ForwardingTest {
     void unknownOutcomeStaysUnknownAfterARefusedRetry() {
         var unknown = Failure.Reason.OUTCOME_UNKNOWN;
         leader.will(LINK_BROKE, new ProposalOutcome.Busy("proposalsMax", 320));
-        assertThat(submit("probe-3"))
+        assertThat(failure(() -> submit("probe-3")))
                 .isInstanceOfSatisfying(
-                        Result.Failed.class,
-                        failed -> assertThat(failed.failure())
-                                .isInstanceOfSatisfying(
-                                        Failure.Unavailable.class,
-                                        why -> assertThat(why.reason()).isEqualTo(unknown)));
+                        Failure.Unavailable.class,
+                        why -> assertThat(why.reason()).isEqualTo(unknown));
 
         leader.will(LINK_BROKE);
         leader.andThenAlways(NOT_TAKEN);
         var call = new Call(STAFF, "probe-4", Duration.ofMillis(500), Call.Freshness.LINEARIZABLE);
-        assertThat(one.upkeep.probe().submit(call, "x", "").join())
+        assertThat(failure(() -> one.upkeep.probe().submit(call, "x", "")))
                 .isInstanceOfSatisfying(
-                        Result.Failed.class,
-                        failed -> assertThat(failed.failure())
-                                .isInstanceOfSatisfying(
-                                        Failure.Unavailable.class,
-                                        why -> assertThat(why.reason()).isEqualTo(unknown)));
+                        Failure.Unavailable.class,
+                        why -> assertThat(why.reason()).isEqualTo(unknown));
     }
 
-    private Result<WriteProbe.CommittedProbe> submit(String requestId) {
+    /** Each waiting call has a virtual thread, so the limit on proposals also bounds their memory. */
+    @Test
+    @Tier.All
+    void tenThousandCallsWaitForALeaderAndFurtherOnesAreRefused() {
+        int waitingMax = NodeSettings.Limits.DEFAULT.proposalsMax();
+        int refusedCount = 500;
+        leader.andThenAlways(DONE);
+        isLeaderUp.set(false);
+        await().until(() -> one.node().leader().isEmpty());
+
+        List<CompletableFuture<String>> calls = IntStream.range(0, waitingMax + refusedCount)
+                .mapToObj(number ->
+                        new Call(STAFF, "probe " + number, Duration.ofMinutes(5), Call.Freshness.LINEARIZABLE))
+                .map(call -> UseCaseCalls.start(
+                        () -> one.upkeep.probe().submit(call, "x", "").text()))
+                .toList();
+        await().until(() -> calls.stream().filter(CompletableFuture::isDone).count() >= refusedCount);
+        Map<Boolean, List<CompletableFuture<String>>> byDone =
+                calls.stream().collect(Collectors.partitioningBy(CompletableFuture::isDone));
+        isLeaderUp.set(true);
+
+        assertThat(byDone.get(true))
+                .allSatisfy(
+                        call -> assertThat(failure(() -> Blocking.await(call))).isInstanceOf(Failure.Busy.class));
+        assertThat(byDone.get(false))
+                .hasSizeBetween(9_900, waitingMax)
+                .allSatisfy(call -> assertThat(call.join()).isEqualTo("x"));
+    }
+
+    private WriteProbe.CommittedProbe submit(String requestId) {
         var call = new Call(STAFF, requestId, Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-        return one.upkeep.probe().submit(call, "x", "").join();
+        return one.upkeep.probe().submit(call, "x", "");
     }
 
     /** A fake leader that returns scripted outcomes in order. */

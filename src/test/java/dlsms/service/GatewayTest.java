@@ -1,6 +1,9 @@
 package dlsms.service;
 
+import static dlsms.service.UseCaseCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.model.Policy;
 import dlsms.core.model.command.LibraryCommand;
@@ -20,12 +23,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests on which thread the callbacks of a response run. */
 class GatewayTest {
 
     private final ManualIoThread io = new ManualIoThread();
@@ -50,25 +51,12 @@ class GatewayTest {
         gateway.close();
     }
 
-    /** The main loop and the watchdog complete requests that they abandon, but must not run their callbacks. */
     @Test
-    void callbackMovesToTheIoThreadIfAnotherThreadCompletesTheFuture() {
-        var answer = new CompletableFuture<String>();
-        var followed = gateway.onIoThread(answer).thenApply(text -> text + " heard");
-        answer.complete("given up");
-        assertThat(followed).isNotDone();
-        io.runQueued();
-        assertThat(followed.join()).isEqualTo("given up heard");
-    }
-
-    @Test
-    void callbackRunsImmediatelyIfTheIoThreadCompletesTheFuture() {
+    void ioThreadCannotWaitForTheNode() {
         io.bindToCurrentThread();
-        var answer = new CompletableFuture<String>();
-        var followed = gateway.onIoThread(answer);
-        answer.complete("applied");
-        assertThat(followed).isCompletedWithValue("applied");
-        assertThat(io.queuedTasks()).isZero();
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> gateway.read(Call.bySystem("", Duration.ofSeconds(5)), state -> state));
     }
 
     /** The command could precede the one that sets a new cluster's level, and would then stop every node. */
@@ -77,9 +65,8 @@ class GatewayTest {
         try (var empty = new Gateway(node, new LibraryMachine(new MemoryLibraryRecords(), Policy.DEFAULT))) {
             var call = Call.bySystem("", Duration.ofSeconds(5));
 
-            assertThat(empty.propose(call, new LibraryCommand.Tick(), answer -> answer))
-                    .isCompletedWithValue(Result.failed(
-                            new Failure.Unavailable(Failure.Reason.NOT_READY, "this node has no data yet")));
+            assertThat(failure(() -> empty.propose(call, new LibraryCommand.Tick())))
+                    .isEqualTo(new Failure.Unavailable(Failure.Reason.NOT_READY, "this node has no data yet"));
         }
     }
 
@@ -87,21 +74,24 @@ class GatewayTest {
     @Test
     void writeThatCannotBeReadBackHasAnUnknownOutcome(@TempDir Path folder) {
         try (var one = TestNode.empty(folder)) {
-            var written = new Result.Ok<>("a reservation", 1_000_000);
             var call = Call.bySystem("", Duration.ofMillis(50));
-            var answer = one.gateway
-                    .readAfterWrite(call, written, (state, value) -> value)
-                    .join();
-            assertThat(Problem.of(((Result.Failed<String>) answer).failure()).reason())
-                    .isEqualTo("OUTCOME_UNKNOWN");
+            call.basis().recordWrite(1_000_000, true, false);
+
+            Failure failure = failure(() -> one.gateway.read(call.withLocalRead(), _ -> "a reservation"));
+
+            assertThat(Problem.of(failure).reason()).isEqualTo("OUTCOME_UNKNOWN");
         }
     }
 
     @Test
-    void exceptionIsPropagatedToTheCallback() {
-        var answer = new CompletableFuture<String>();
-        var followed = gateway.onIoThread(answer);
-        answer.completeExceptionally(new IllegalStateException("a bug"));
-        assertThat(followed).isCompletedExceptionally();
+    void exceptionOfAQueryReachesTheCaller(@TempDir Path folder) {
+        try (var one = TestNode.empty(folder)) {
+            var bug = new IllegalStateException("a bug");
+
+            assertThatThrownBy(() -> one.gateway.read(Call.bySystem("", Duration.ofSeconds(20)), _ -> {
+                        throw bug;
+                    }))
+                    .isSameAs(bug);
+        }
     }
 }

@@ -172,9 +172,8 @@ public final class TestNode implements AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<Result<Inputs.Success>> send(User reader, String email, String code) {
+        public void send(User reader, String email, String code) {
             emailCodes.put(email, code);
-            return CompletableFuture.completedFuture(Result.ok(new Inputs.Success()));
         }
     }
 

@@ -1,10 +1,11 @@
 package dlsms.service;
 
+import static dlsms.service.UseCaseCalls.failure;
+import static dlsms.service.UseCaseCalls.rejection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.model.Actor;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.command.LibraryCommand;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,67 +50,70 @@ class UseCasesTest {
 
     @Test
     void reservationIsCreatedReadAndCancelled() {
-        Reservation made = ok(reserve(ALICE, "", 60, 120));
+        Reservation made = reserve(ALICE, "", 60, 120);
 
         assertThat(made.user()).isEqualTo(ALICE.user());
-        assertThat(ok(one.useCases.reservations().get(by(ALICE), made.id())).reservation())
+        assertThat(one.useCases.reservations().get(by(ALICE), made.id()).reservation())
                 .isEqualTo(made);
-        assertThat(rejection(reserve(BOB, "", 90, 150))).isEqualTo(Refusal.SEAT_TAKEN.rejected(made.slot()));
-        assertThat(ok(one.useCases.reservations().cancel(by(ALICE), made.id())).status())
+        assertThat(rejection(() -> reserve(BOB, "", 90, 150))).isEqualTo(Refusal.SEAT_TAKEN.rejected(made.slot()));
+        assertThat(one.useCases.reservations().cancel(by(ALICE), made.id()).status())
                 .isEqualTo(Reservation.Status.CANCELLED);
-        assertThat(ok(reserve(BOB, "", 90, 150)).user()).isEqualTo(BOB.user());
+        assertThat(reserve(BOB, "", 90, 150).user()).isEqualTo(BOB.user());
     }
 
     @Test
     void finishedReservationsAreReadFromDisk() {
-        ReservationId first = ok(reserve(ALICE, "", 60, 120)).id();
-        ok(one.useCases.reservations().cancel(by(ALICE), first));
-        ReservationId second = ok(reserve(ALICE, "", 180, 240)).id();
+        ReservationId first = reserve(ALICE, "", 60, 120).id();
+        one.useCases.reservations().cancel(by(ALICE), first);
+        ReservationId second = reserve(ALICE, "", 180, 240).id();
 
-        var details = ok(one.useCases.reservations().listForUser(by(ALICE), ALICE.user(), "", false));
+        var details = one.useCases.reservations().listForUser(by(ALICE), ALICE.user(), "", false);
         assertThat(details).extracting(detail -> detail.reservation().id()).containsExactly(second, first);
         assertThat(details)
                 .extracting(
                         detail -> detail.user().name() + ", " + detail.seat().area())
                 .containsOnly("Alice Johnson, Silent Study Zone");
-        assertThat(ok(one.useCases.reservations().get(by(ALICE), first))
+        assertThat(one.useCases
+                        .reservations()
+                        .get(by(ALICE), first)
                         .reservation()
                         .status())
                 .isEqualTo(Reservation.Status.CANCELLED);
-        assertThat(ok(one.useCases.reservations().listForUser(by(ALICE), ALICE.user(), "CANCELLED", false)))
+        assertThat(one.useCases.reservations().listForUser(by(ALICE), ALICE.user(), "CANCELLED", false))
                 .hasSize(1);
     }
 
     @Test
     void studentsCanAccessOnlyTheirOwnReservations() {
-        ReservationId id = ok(reserve(ALICE, "", 60, 120)).id();
+        ReservationId id = reserve(ALICE, "", 60, 120).id();
         var reservations = one.useCases.reservations();
 
-        assertThat(rejection(reservations.get(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(rejection(reservations.cancel(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(rejection(reservations.checkIn(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(rejection(reservations.listForUser(by(BOB), ALICE.user(), "", false)))
+        assertThat(rejection(() -> reservations.get(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(rejection(() -> reservations.cancel(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(rejection(() -> reservations.checkIn(by(BOB), id))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(rejection(() -> reservations.listForUser(by(BOB), ALICE.user(), "", false)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
-        assertThat(ok(reservations.get(by(STAFF), id)).reservation().user()).isEqualTo(ALICE.user());
+        assertThat(reservations.get(by(STAFF), id).reservation().user()).isEqualTo(ALICE.user());
     }
 
     @Test
     void repeatedRequestRunsOnceAndGetsTheSameResponse() {
-        Reservation first = ok(reserve(ALICE, "request-1", 60, 120));
-        Reservation again = ok(reserve(ALICE, "request-1", 60, 120));
+        Reservation first = reserve(ALICE, "request-1", 60, 120);
+        Reservation again = reserve(ALICE, "request-1", 60, 120);
 
         assertThat(again).isEqualTo(first);
-        assertThat(rejection(reserve(ALICE, "request-1", 61, 120))).isEqualTo(Refusal.REQUEST_ID_REUSED.rejected());
+        assertThat(rejection(() -> reserve(ALICE, "request-1", 61, 120)))
+                .isEqualTo(Refusal.REQUEST_ID_REUSED.rejected());
     }
 
     @Test
     void seatIsOccupiedFromCheckInUntilTheEnd() {
-        ReservationId id = ok(reserve(ALICE, "", 1, 60)).id();
+        ReservationId id = reserve(ALICE, "", 1, 60).id();
         one.clock.advance(Duration.ofMinutes(2));
         assertThat(seat().status()).isEqualTo(Seats.Status.AVAILABLE);
         assertThat(seat().available()).isFalse();
 
-        ok(one.useCases.reservations().checkIn(by(ALICE), id));
+        one.useCases.reservations().checkIn(by(ALICE), id);
         assertThat(seat().status()).isEqualTo(Seats.Status.OCCUPIED);
         one.clock.advance(Duration.ofMinutes(60));
         await().until(() -> statusOf(id) == Reservation.Status.COMPLETED);
@@ -121,24 +124,27 @@ class UseCasesTest {
 
     @Test
     void noShowNotifiesTheUserOnTheWaitlist() {
-        ReservationId id = ok(reserve(ALICE, "", 1, 60)).id();
-        ok(one.useCases.waitlist().join(by(BOB), BOB.user(), new Waitlist.JoinRequest(Optional.of(SEAT), "", "")));
+        ReservationId id = reserve(ALICE, "", 1, 60).id();
+        one.useCases.waitlist().join(by(BOB), BOB.user(), new Waitlist.JoinRequest(Optional.of(SEAT), "", ""));
         one.clock.advance(Duration.ofMinutes(17));
 
         await().until(() -> statusOf(id) == Reservation.Status.NO_SHOW);
-        assertThat(ok(one.useCases.waitlist().listForUser(by(BOB), BOB.user())))
+        assertThat(one.useCases.waitlist().listForUser(by(BOB), BOB.user()))
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.notified()).isPresent());
     }
 
     @Test
     void readCanRequireAMinimumLogIndex() {
-        var made = (Result.Ok<Reservation>) reserve(ALICE, "", 60, 120).join();
+        Call write = by(ALICE);
+        reserve(write, 60, 120);
+        Basis made = write.basis();
         var stale = new Call(ALICE, "", Duration.ofSeconds(5), new Call.Freshness(true, made.index()));
         var future = new Call(ALICE, "", Duration.ofMillis(200), new Call.Freshness(false, made.index() + 1_000));
 
-        assertThat(one.useCases.seats().branches(stale).join().index()).isGreaterThanOrEqualTo(made.index());
-        assertThat(failure(one.useCases.seats().branches(future)))
+        one.useCases.seats().branches(stale);
+        assertThat(stale.basis().index()).isGreaterThanOrEqualTo(made.index());
+        assertThat(failure(() -> one.useCases.seats().branches(future)))
                 .isInstanceOfSatisfying(
                         Failure.Unavailable.class,
                         why -> assertThat(why.reason()).isEqualTo(Failure.Reason.NOT_CONFIRMED));
@@ -146,9 +152,9 @@ class UseCasesTest {
 
     @Test
     void probeOperationReturnsItsLogIndexAndLeader() {
-        var executed = ok(one.upkeep.probe().submit(by(STAFF, "probe-1"), "hello", "test"));
-        var again = ok(one.upkeep.probe().submit(by(STAFF, "probe-1"), "hello", "test"));
-        var noop = ok(one.upkeep.probe().submit(by(STAFF), "", ""));
+        var executed = one.upkeep.probe().submit(by(STAFF, "probe-1"), "hello", "test");
+        var again = one.upkeep.probe().submit(by(STAFF, "probe-1"), "hello", "test");
+        var noop = one.upkeep.probe().submit(by(STAFF), "", "");
 
         assertThat(executed.text()).isEqualTo("hello");
         assertThat(executed.leader()).isEqualTo("n1");
@@ -159,9 +165,9 @@ class UseCasesTest {
 
     @Test
     void operatorsCanReadTheNodeStatusAndTheLog() {
-        ok(one.upkeep.probe().submit(by(STAFF), "hello", "test"));
-        var status = ok(one.upkeep.cluster().status(by(STAFF), true));
-        var lines = ok(one.upkeep.cluster().tail(1_000));
+        one.upkeep.probe().submit(by(STAFF), "hello", "test");
+        var status = one.upkeep.cluster().status(by(STAFF), true);
+        var lines = one.upkeep.cluster().tail(1_000);
 
         assertThat(status.role()).isEqualTo("leader");
         assertThat(status.leader()).isEqualTo("n1");
@@ -172,40 +178,45 @@ class UseCasesTest {
         assertThat(lines.getLast().chainHash()).isEqualTo(status.log().hash());
         assertThat(lines.getLast().text()).contains("hello");
         assertThat(lines).noneMatch(line -> line.text().contains("$2b$"));
-        assertThat(ok(one.upkeep.cluster().tail(2))).isEqualTo(lines.subList(lines.size() - 2, lines.size()));
+        assertThat(one.upkeep.cluster().tail(2)).isEqualTo(lines.subList(lines.size() - 2, lines.size()));
     }
 
     @Test
     void seatCreatedInMaintenanceModeIsNeverAvailable() {
         var command = new LibraryCommand.AddSeat("Main Library", "Attic", true, true, true);
-        var added = ok(one.useCases.seats().add(by(STAFF), command));
+        var added = one.useCases.seats().add(by(STAFF), command);
         var filter = new Seats.Filter("", "Attic", Optional.empty(), Optional.empty(), false, List.of(), false);
-        var found = ok(one.useCases.seats().find(by(ALICE), filter, "", ""));
+        var found = one.useCases.seats().find(by(ALICE), filter, "", "");
 
         assertThat(added.status()).isEqualTo(Seats.Status.MAINTENANCE);
         assertThat(found).extracting(Seats.SeatView::seat).containsExactly(added.seat());
-        assertThat(rejection(one.useCases.seats().add(by(ALICE), command))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(rejection(() -> one.useCases.seats().add(by(ALICE), command)))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
-    private CompletableFuture<Result<Reservation>> reserve(Actor actor, String requestId, int from, int to) {
+    private Reservation reserve(Actor actor, String requestId, int from, int to) {
+        return reserve(by(actor, requestId), from, to);
+    }
+
+    private Reservation reserve(Call call, int from, int to) {
         Instant base = Times.parse("2026-01-01 00:00").orElseThrow();
         long minute = Duration.between(base, one.clock.now()).toMinutes();
         return one.useCases
                 .reservations()
                 .reserve(
-                        by(actor, requestId),
-                        actor.user(),
+                        call,
+                        call.actor().user(),
                         SEAT,
                         Times.format(base.plus(Duration.ofMinutes(minute + from))),
                         Times.format(base.plus(Duration.ofMinutes(minute + to))));
     }
 
     private Seats.SeatView seat() {
-        return ok(one.useCases.seats().get(by(ALICE), SEAT));
+        return one.useCases.seats().get(by(ALICE), SEAT);
     }
 
     private Reservation.Status statusOf(ReservationId id) {
-        return ok(one.useCases.reservations().get(by(STAFF), id)).reservation().status();
+        return one.useCases.reservations().get(by(STAFF), id).reservation().status();
     }
 
     private static Call by(Actor actor) {
@@ -214,26 +225,5 @@ class UseCasesTest {
 
     private static Call by(Actor actor, String requestId) {
         return new Call(actor, requestId, Duration.ofSeconds(5), Call.Freshness.LINEARIZABLE);
-    }
-
-    private static <T> T ok(CompletableFuture<Result<T>> result) {
-        return switch (result.join()) {
-            case Result.Ok<T> ok -> ok.value();
-            case Result.Failed<T> failed -> throw new AssertionError(failed.failure());
-        };
-    }
-
-    private static <T> Failure failure(CompletableFuture<Result<T>> result) {
-        return switch (result.join()) {
-            case Result.Ok<T> ok -> throw new AssertionError("succeeded: " + ok.value());
-            case Result.Failed<T> failed -> failed.failure();
-        };
-    }
-
-    private static <T> Outcome.Rejected rejection(CompletableFuture<Result<T>> result) {
-        if (failure(result) instanceof Failure.Rejected(Outcome.Rejected why)) {
-            return why;
-        }
-        throw new AssertionError("not refused by a rule: " + result.join());
     }
 }

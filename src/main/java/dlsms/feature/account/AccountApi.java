@@ -9,13 +9,17 @@ import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.StaffRole;
 import dlsms.core.model.value.UserId;
+import dlsms.integration.auth.Authenticators;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.QrCodes;
 import dlsms.integration.auth.StrictMode;
 import dlsms.integration.auth.Strictness;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.CallGuard;
+import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.Sessions;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
@@ -54,7 +58,6 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Implements the gRPC service dlsms.v1.AccountService. */
 public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase {
@@ -63,6 +66,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     private static final int PAGE_SIZE_MAX = 1_000;
 
     private final SignInFlow signInFlow;
+    private final CallGuard guard;
     private final Sessions sessions;
     private final Accounts accounts;
     private final ApiKeys keys;
@@ -72,38 +76,33 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         this.resets = resets;
         this.keys = new ApiKeys(access);
         this.signInFlow = access.logIns();
+        this.guard = access.guard();
         this.sessions = access.guard().sessions();
         this.accounts = access.accounts();
     }
 
     @Override
     public void createSession(CreateSessionRequest request, StreamObserver<Session> to) {
-        if (!request.getRenewToken().isEmpty()) {
-            Replies.send(
-                    to,
-                    incoming -> signInFlow.renew(incoming.read(), request.getRenewToken()),
-                    known -> toSessionMessage(known, false));
-            return;
+        Replies.send(to, incoming -> {
+            if (!request.getRenewToken().isEmpty()) {
+                return toSessionMessage(signInFlow.renew(incoming.read(), request.getRenewToken()), false);
+            }
+            return toSessionMessage(signIn(incoming, request), request.getStaySignedIn());
+        });
+    }
+
+    private SignInFlow.UserSession signIn(CallContext incoming, CreateSessionRequest request) {
+        if (!request.getIdToken().isEmpty()) {
+            return signInFlow.signInAtUniversity(
+                    incoming.read(),
+                    incoming.origin(),
+                    request.getIdToken(),
+                    request.getPassword(),
+                    request.getSecondFactorCode());
         }
-        Replies.send(
-                to,
-                incoming -> request.getIdToken().isEmpty()
-                        ? signInFlow.signIn(
-                                incoming.read(),
-                                incoming.origin(),
-                                request.getStudentId(),
-                                new SignInFlow.PasswordInput(
-                                        request.getPassword(),
-                                        request.getNewPassword(),
-                                        new SecondFactors.Input(
-                                                request.getSecondFactorCode(), request.getSecondFactorSetupId())))
-                        : signInFlow.signInAtUniversity(
-                                incoming.read(),
-                                incoming.origin(),
-                                request.getIdToken(),
-                                request.getPassword(),
-                                request.getSecondFactorCode()),
-                known -> toSessionMessage(known, request.getStaySignedIn()));
+        var secondFactor = new SecondFactors.Input(request.getSecondFactorCode(), request.getSecondFactorSetupId());
+        var input = new SignInFlow.PasswordInput(request.getPassword(), request.getNewPassword(), secondFactor);
+        return signInFlow.signIn(incoming.read(), incoming.origin(), request.getStudentId(), input);
     }
 
     @Override
@@ -132,10 +131,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     @Override
     public void register(RegisterRequest request, StreamObserver<Session> to) {
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
-        Replies.send(
-                to,
-                incoming -> signInFlow.register(incoming.call(""), incoming.origin(), registration),
-                known -> toSessionMessage(known, request.getStaySignedIn()));
+        Replies.send(to, incoming -> {
+            SignInFlow.UserSession known = signInFlow.register(incoming.call(""), incoming.origin(), registration);
+            return toSessionMessage(known, request.getStaySignedIn());
+        });
     }
 
     private Session toSessionMessage(SignInFlow.UserSession known, boolean staySignedIn) {
@@ -157,113 +156,107 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     @Override
     public void getSession(GetSessionRequest request, StreamObserver<Session> to) {
-        Replies.send(to, this::currentSession, session -> session);
+        Replies.send(to, this::currentSession);
     }
 
-    private CompletableFuture<Result<Session>> currentSession(CallContext incoming) {
+    private Session currentSession(CallContext incoming) {
         UserId self = incoming.actor().user();
-        return self.value() == 0
-                ? CompletableFuture.completedFuture(Result.ok(Session.getDefaultInstance()))
-                : accounts.get(incoming.read(), self)
-                        .thenApply(result -> result.map(user -> {
-                            var session = Session.newBuilder().setUser(user(user));
-                            if (incoming.requireRecentSignIn().isRefusal()) {
-                                session.setNeedsRecentSignIn(true);
-                            }
-                            if (accounts.isAskedAboutRetention(user)) {
-                                session.setRetentionUndecided(true);
-                            }
-                            return session.build();
-                        }));
+        if (self.value() == 0) {
+            return Session.getDefaultInstance();
+        }
+        var user = accounts.get(incoming.read(), self);
+        var session = Session.newBuilder().setUser(user(user));
+        if (guard.checkRecentSignIn(incoming.token()).isPresent()) {
+            session.setNeedsRecentSignIn(true);
+        }
+        if (accounts.isAskedAboutRetention(user)) {
+            session.setRetentionUndecided(true);
+        }
+        return session.build();
     }
 
     // Reports success even if the cluster doesn't answer. The browser is signed out in any case, because the HTTP layer
     // deletes the session cookie.
     @Override
     public void deleteSession(DeleteSessionRequest request, StreamObserver<Empty> to) {
-        Replies.send(
-                to,
-                incoming -> sessions.signOut(incoming.token()).thenApply(any -> Result.ok(Empty.getDefaultInstance())),
-                empty -> empty);
+        Replies.send(to, incoming -> {
+            sessions.signOut(incoming.token());
+            return Empty.getDefaultInstance();
+        });
     }
 
     @Override
     public void beginSecondFactor(BeginSecondFactorRequest request, StreamObserver<SecondFactorSetup> to) {
-        Replies.send(
-                to,
-                incoming -> signInFlow.beginSecondFactor(
-                        incoming.read(), incoming.origin(), request.getStudentId(), request.getPassword()),
-                setup -> SecondFactorSetup.newBuilder()
-                        .setSetupId(setup.seed())
-                        .setSecret(setup.secret())
-                        .setUri(setup.uri())
-                        .setQrCode(QrCodes.toSvg(setup.uri()))
-                        .build());
+        Replies.send(to, incoming -> {
+            Authenticators.Setup setup = signInFlow.beginSecondFactor(
+                    incoming.read(), incoming.origin(), request.getStudentId(), request.getPassword());
+            return SecondFactorSetup.newBuilder()
+                    .setSetupId(setup.seed())
+                    .setSecret(setup.secret())
+                    .setUri(setup.uri())
+                    .setQrCode(Blocking.compute(() -> QrCodes.toSvg(setup.uri())))
+                    .build();
+        });
     }
 
     @Override
     public void removeSecondFactor(RemoveSecondFactorRequest request, StreamObserver<User> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> removeSecondFactor(incoming, user, request.getSecondFactorCode())),
-                message -> message);
-    }
-
-    /** Removes a second factor. The response to an operator omits personal details, which operators may not read. */
-    private CompletableFuture<Result<User>> removeSecondFactor(CallContext incoming, UserId id, String code) {
-        boolean mayRead = incoming.actor().user().equals(id) || incoming.actor().isStaff();
-        return requireRecentSignInForOthers(incoming, id)
-                .then(recentSignIn -> signInFlow.removeSecondFactor(incoming.call(""), incoming.origin(), id, code))
-                .thenApply(result -> result.map(user -> mayRead
-                        ? user(user)
-                        : User.newBuilder()
-                                .setId(id.value())
-                                .setRole(convertRole(user.role()))
-                                .setEffectiveRole(user.effectiveRoleName())
-                                .setCreateTime(Convert.timestamp(user.created()))
-                                .build()));
+        Replies.send(to, incoming -> {
+            UserId id = accounts.resolve(incoming.read(), request.getUser());
+            requireRecentSignInForOthers(incoming, id);
+            var user = signInFlow.removeSecondFactor(
+                    incoming.call(""), incoming.origin(), id, request.getSecondFactorCode());
+            if (incoming.actor().user().equals(id) || incoming.actor().isStaff()) {
+                return user(user);
+            }
+            // The response to an operator omits personal details, which operators may not read.
+            return User.newBuilder()
+                    .setId(id.value())
+                    .setRole(convertRole(user.role()))
+                    .setEffectiveRole(user.effectiveRoleName())
+                    .setCreateTime(Convert.timestamp(user.created()))
+                    .build();
+        });
     }
 
     /**
      * Requires a recent sign-in for changing another user's credentials. Users who change their own credentials are
      * exempt, because the request itself must prove their identity.
      */
-    private static Result<Inputs.Success> requireRecentSignInForOthers(CallContext incoming, UserId user) {
-        return incoming.actor().user().equals(user) || incoming.actor().rights().isNone()
-                ? Inputs.check()
-                : incoming.requireRecentSignIn();
+    private static void requireRecentSignInForOthers(CallContext incoming, UserId user) {
+        if (!incoming.actor().user().equals(user) && !incoming.actor().rights().isNone()) {
+            incoming.requireRecentSignIn();
+        }
     }
 
     @Override
     public void createUser(CreateUserRequest request, StreamObserver<User> to) {
-        var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
-        Replies.send(
-                to,
-                incoming -> incoming.requireRecentSignIn()
-                        .then(recentSignIn -> accounts.addStaff(incoming.call(""), registration)),
-                AccountApi::user);
+        Replies.send(to, incoming -> {
+            incoming.requireRecentSignIn();
+            var registration =
+                    new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
+            return user(accounts.addStaff(incoming.call(""), registration));
+        });
     }
 
     @Override
     public void getUser(GetUserRequest request, StreamObserver<User> to) {
-        Replies.send(to, incoming -> accounts.lookUp(incoming.read(), request.getUser()), AccountApi::user);
+        Replies.send(to, incoming -> user(accounts.lookUp(incoming.read(), request.getUser())));
     }
 
     @Override
     public void updateUser(UpdateUserRequest request, StreamObserver<User> to) {
-        Replies.send(
-                to,
-                incoming -> UpdateMasks.apply(request)
-                        .then(maskedRequest -> accounts.withUser(
-                                incoming.read(),
-                                request.getUser(),
-                                user -> resolveAssignment(incoming, user, maskedRequest)
-                                        .thenCompose(given -> given.then(assignment -> applyChange(
-                                                incoming, request, user, toUserChange(maskedRequest, assignment)))))),
-                AccountApi::toChangedUser);
+        Replies.send(to, incoming -> {
+            UpdateUserRequest maskedRequest = UpdateMasks.apply(request);
+            UserId id = accounts.resolve(incoming.read(), request.getUser());
+            UserChange change = toUserChange(maskedRequest, resolveAssignment(incoming, id, maskedRequest));
+            Call call = incoming.callWithInputHash(request).withReason(request.getReason());
+            Optional<Failure> signInTooOld = guard.checkRecentSignIn(incoming.token());
+            if (signInTooOld.isPresent() && change.changesAccess(accounts.get(incoming.read(), id))) {
+                throw new FailureException(signInTooOld.get());
+            }
+            return toChangedUser(accounts.change(call, id, change));
+        });
     }
 
     private static User toChangedUser(Accounts.ChangedAccount changed) {
@@ -273,44 +266,27 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         return message.build();
     }
 
-    private CompletableFuture<Result<Accounts.ChangedAccount>> applyChange(
-            CallContext incoming, UpdateUserRequest request, UserId user, UserChange change) {
-        Call call = incoming.callWithInputHash(request).withReason(request.getReason());
-        Result<Inputs.Success> recentSignIn = incoming.requireRecentSignIn();
-        if (!recentSignIn.isRefusal()) {
-            return accounts.change(call, user, change);
-        }
-        return accounts.get(incoming.read(), user)
-                .thenCompose(
-                        result -> result.flatMap(before -> change.changesAccess(before) ? recentSignIn : Inputs.check())
-                                .then(allowed -> accounts.change(call, user, change)));
-    }
-
     /**
      * Returns the staff assignment (role and branches) that the request asks for. Clients that are unaware of roles
      * send branches without a role. The user then keeps their current role. As an exception, an administrator becomes a
      * manager, so that such a client can't grant administrator rights by accident.
      */
-    private CompletableFuture<Result<Optional<Assignment>>> resolveAssignment(
-            CallContext incoming, UserId user, UpdateUserRequest request) {
+    private Optional<Assignment> resolveAssignment(CallContext incoming, UserId user, UpdateUserRequest request) {
         if (!request.hasStaffOf()) {
-            return CompletableFuture.completedFuture(Result.ok(Optional.empty()));
+            return Optional.empty();
         }
-        return accounts.get(incoming.read(), user)
-                .thenApply(result -> result.flatMap(known -> {
-                    StaffRole before = known.assignment().role();
-                    StaffRole defaultRole = before == StaffRole.ADMINISTRATOR ? StaffRole.MANAGER : before;
-                    return toAssignment(request.getStaffOf(), defaultRole).map(Optional::of);
-                }));
+        StaffRole before = accounts.get(incoming.read(), user).assignment().role();
+        StaffRole defaultRole = before == StaffRole.ADMINISTRATOR ? StaffRole.MANAGER : before;
+        return Optional.of(toAssignment(request.getStaffOf(), defaultRole));
     }
 
-    private static Result<Assignment> toAssignment(Branches given, StaffRole defaultRole) {
+    private static Assignment toAssignment(Branches given, StaffRole defaultRole) {
         if (given.getRole() == dlsms.wire.v1.StaffRole.UNRECOGNIZED) {
-            return Convert.badValue("staff_of", "staff_of has an unknown role");
+            throw Inputs.badValue("staff_of", "staff_of has an unknown role");
         }
         StaffRole role = StaffRole.fromExternalName(given.getRole().name().toLowerCase(Locale.ROOT))
                 .orElse(defaultRole);
-        return Result.ok(new Assignment(role, given.getBranchesList(), given.getAllBranches()));
+        return new Assignment(role, given.getBranchesList(), given.getAllBranches());
     }
 
     private static UserChange toUserChange(UpdateUserRequest request, Optional<Assignment> assignment) {
@@ -327,135 +303,114 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     @Override
     public void setPassword(SetPasswordRequest request, StreamObserver<User> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> requireRecentSignInForOthers(incoming, user)
-                                .then(recentSignIn -> signInFlow.setPassword(
-                                        incoming.call(""),
-                                        incoming.origin(),
-                                        incoming.token(),
-                                        user,
-                                        request.getOldPassword(),
-                                        request.getPassword()))),
-                AccountApi::user);
+        Replies.send(to, incoming -> {
+            UserId id = accounts.resolve(incoming.read(), request.getUser());
+            requireRecentSignInForOthers(incoming, id);
+            return user(signInFlow.setPassword(
+                    incoming.call(""),
+                    incoming.origin(),
+                    incoming.token(),
+                    id,
+                    request.getOldPassword(),
+                    request.getPassword()));
+        });
     }
 
     @Override
     public void eraseUser(EraseUserRequest request, StreamObserver<User> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> accounts.erase(incoming.call("").withReason(request.getReason()), user)),
-                AccountApi::user);
+        Replies.send(to, incoming -> {
+            UserId id = accounts.resolve(incoming.read(), request.getUser());
+            return user(accounts.erase(incoming.call("").withReason(request.getReason()), id));
+        });
     }
 
     @Override
     public void signOutEverywhere(SignOutEverywhereRequest request, StreamObserver<User> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> accounts.signOut(incoming.call(""), user)),
-                AccountApi::user);
+        Replies.send(to, incoming -> {
+            UserId id = accounts.resolve(incoming.read(), request.getUser());
+            return user(accounts.signOut(incoming.call(""), id));
+        });
     }
 
     @Override
     public void createCode(CreateCodeRequest request, StreamObserver<OneTimeCode> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> incoming.requireRecentSignIn()
-                                .then(recentSignIn -> accounts.createCode(incoming.call(""), user))),
-                created -> OneTimeCode.newBuilder()
-                        .setCode(created.code())
-                        .setExpireTime(Convert.timestamp(created.expiresAt()))
-                        .build());
+        Replies.send(to, incoming -> {
+            UserId id = accounts.resolve(incoming.read(), request.getUser());
+            incoming.requireRecentSignIn();
+            Accounts.IssuedCode created = accounts.createCode(incoming.call(""), id);
+            return OneTimeCode.newBuilder()
+                    .setCode(created.code())
+                    .setExpireTime(Convert.timestamp(created.expiresAt()))
+                    .build();
+        });
     }
 
     @Override
     public void createApiKey(CreateApiKeyRequest request, StreamObserver<ApiKey> to) {
-        Optional<Role> role = convertRole(request.getRole());
-        Result<Optional<Assignment>> requested = request.hasStaffOf()
-                ? toAssignment(request.getStaffOf(), StaffRole.MANAGER).map(Optional::of)
-                : Result.ok(Optional.empty());
-        Replies.send(
-                to,
-                incoming -> incoming.requireRecentSignIn()
-                        .flatMap(recentSignIn -> requested)
-                        .then(assignment -> keys.create(
-                                incoming.call(""),
-                                incoming.responsibleUser(),
-                                request.getName(),
-                                role,
-                                assignment,
-                                request.getDays())),
-                created -> ApiKey.newBuilder()
-                        .setUser(user(created.user()))
-                        .setToken(created.token())
-                        .setExpireTime(Convert.timestamp(created.expiresAt()))
-                        .build());
+        Replies.send(to, incoming -> {
+            incoming.requireRecentSignIn();
+            Optional<Assignment> assignment = request.hasStaffOf()
+                    ? Optional.of(toAssignment(request.getStaffOf(), StaffRole.MANAGER))
+                    : Optional.empty();
+            ApiKeys.ApiKey created = keys.create(
+                    incoming.call(""),
+                    incoming.responsibleUser(),
+                    request.getName(),
+                    convertRole(request.getRole()),
+                    assignment,
+                    request.getDays());
+            return ApiKey.newBuilder()
+                    .setUser(user(created.user()))
+                    .setToken(created.token())
+                    .setExpireTime(Convert.timestamp(created.expiresAt()))
+                    .build();
+        });
     }
 
     @Override
     public void adoptKeys(AdoptKeysRequest request, StreamObserver<User> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        program -> incoming.requireRecentSignIn()
-                                .then(recentSignIn ->
-                                        accounts.adoptKeys(incoming.call(""), program, incoming.responsibleUser()))),
-                AccountApi::user);
+        Replies.send(to, incoming -> {
+            UserId program = accounts.resolve(incoming.read(), request.getUser());
+            incoming.requireRecentSignIn();
+            return user(accounts.adoptKeys(incoming.call(""), program, incoming.responsibleUser()));
+        });
     }
 
     @Override
     public void requestPasswordReset(RequestPasswordResetRequest request, StreamObserver<Empty> to) {
-        Replies.send(
-                to,
-                incoming -> resets.request(incoming.read(), incoming.origin(), request.getStudentId()),
-                done -> Empty.getDefaultInstance());
+        Replies.send(to, incoming -> {
+            resets.request(incoming.read(), incoming.origin(), request.getStudentId());
+            return Empty.getDefaultInstance();
+        });
     }
 
     @Override
     public void redeemCode(RedeemCodeRequest request, StreamObserver<Session> to) {
-        Replies.send(
-                to,
-                incoming -> signInFlow.redeemCode(
-                        incoming.call(""),
-                        incoming.origin(),
-                        request.getStudentId(),
-                        request.getCode(),
-                        request.getPassword(),
-                        request.getSecondFactorCode()),
-                known -> toSessionMessage(known, request.getStaySignedIn()));
+        Replies.send(to, incoming -> {
+            SignInFlow.UserSession known = signInFlow.redeemCode(
+                    incoming.call(""),
+                    incoming.origin(),
+                    request.getStudentId(),
+                    request.getCode(),
+                    request.getPassword(),
+                    request.getSecondFactorCode());
+            return toSessionMessage(known, request.getStaySignedIn());
+        });
     }
 
     @Override
     public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> to) {
-        Replies.send(
-                to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
-                        .then(page -> page.afterNumber()
-                                .then(afterId -> findUsers(
-                                                incoming.read(), request, new UserId(afterId), page.size() + 1)
-                                        .thenApply(result -> result.map(users -> toListResponse(page, users))))),
-                response -> response);
+        Replies.send(to, incoming -> {
+            Page page = Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX);
+            var users = findUsers(incoming.read(), request, new UserId(page.afterNumber()), page.size() + 1);
+            return Blocking.compute(() -> toListResponse(page, users));
+        });
     }
 
-    private CompletableFuture<Result<List<dlsms.core.model.User>>> findUsers(
-            Call call, ListUsersRequest request, UserId afterId, int limit) {
+    private List<dlsms.core.model.User> findUsers(Call call, ListUsersRequest request, UserId afterId, int limit) {
         if (!request.getKeyIssuer().isEmpty()) {
-            return accounts.withUser(
-                    call,
-                    request.getKeyIssuer(),
-                    owner -> accounts.lists().findByKeyOwner(call, owner, afterId, limit));
+            UserId owner = accounts.resolve(call, request.getKeyIssuer());
+            return accounts.lists().findByKeyOwner(call, owner, afterId, limit);
         }
         return request.getSharedCards()
                 ? accounts.lists().findWithSharedCard(call, afterId, limit)

@@ -34,15 +34,14 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
 
     @Override
     public void getAccountEnds(GetAccountEndsRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
-        Replies.send(to, incoming -> expiry.overview(incoming.read()), AccountEndApi::toOverviewMessage);
+        Replies.send(to, incoming -> toOverviewMessage(expiry.overview(incoming.read())));
     }
 
     @Override
     public void updateAccountEnds(UpdateAccountEndsRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
         Optional<Integer> months =
                 request.hasUnusedMonths() ? Optional.of(request.getUnusedMonths()) : Optional.empty();
-        Replies.send(
-                to, incoming -> expiry.setUnusedMonths(incoming.call(""), months), AccountEndApi::toOverviewMessage);
+        Replies.send(to, incoming -> toOverviewMessage(expiry.setUnusedMonths(incoming.call(""), months)));
     }
 
     @Override
@@ -58,9 +57,8 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
     public void endUsers(EndUsersRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
         Replies.send(
                 to,
-                incoming -> expiry.scheduleExpiry(
-                        incoming.call(""), toUserIds(request.getUserIdsList()), request.getDays()),
-                AccountEndApi::toOverviewMessage);
+                incoming -> toOverviewMessage(expiry.scheduleExpiry(
+                        incoming.call(""), toUserIds(request.getUserIdsList()), request.getDays())));
     }
 
     @Override
@@ -72,8 +70,8 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
     public void keepUsers(KeepUsersRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
         Replies.send(
                 to,
-                incoming -> expiry.cancelExpiry(incoming.call(""), toUserIds(request.getUserIdsList())),
-                AccountEndApi::toOverviewMessage);
+                incoming ->
+                        toOverviewMessage(expiry.cancelExpiry(incoming.call(""), toUserIds(request.getUserIdsList()))));
     }
 
     private static List<UserId> toUserIds(List<Integer> numbers) {

@@ -7,16 +7,14 @@ import dlsms.core.model.state.Capacity;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.UnusedAccountExpiry;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Lets staff view, schedule and cancel account expiry. Thread-safe. */
@@ -39,7 +37,7 @@ public final class AccountEnds {
      */
     public record Overview(int unusedMonths, int expiringCount, Capacity capacity) {}
 
-    public CompletableFuture<Result<Overview>> overview(Call call) {
+    public Overview overview(Call call) {
         return gateway.read(call, this::overview);
     }
 
@@ -50,27 +48,24 @@ public final class AccountEnds {
                 Capacity.of(state, gateway.machine().policy(), gateway.now()));
     }
 
-    public CompletableFuture<Result<Overview>> setUnusedMonths(Call call, Optional<Integer> months) {
+    public Overview setUnusedMonths(Call call, Optional<Integer> months) {
         boolean isValid = months.filter(each ->
                         each == 0 || each >= UnusedAccountExpiry.MONTHS_MIN && each <= UnusedAccountExpiry.MONTHS_MAX)
                 .isPresent();
         String range = UnusedAccountExpiry.MONTHS_MIN + " to " + UnusedAccountExpiry.MONTHS_MAX + ", or 0";
-        return Inputs.check(require(isValid, "unused_months", "unused_months is " + range))
-                .then(valid -> gateway.propose(
-                        call, new AccountCommand.SetUnusedMonths(months.orElseThrow()), CommandAnswer::outcome))
-                .thenCompose(writeResult -> gateway.readAfterWrite(call, writeResult, (state, any) -> overview(state)));
+        Inputs.check(Inputs.require(isValid, "unused_months", "unused_months is " + range));
+        gateway.propose(call, new AccountCommand.SetUnusedMonths(months.orElseThrow()));
+        return overview(call.withLocalRead());
     }
 
     /** Returns the accounts that are scheduled to expire, earliest first. */
-    public CompletableFuture<Result<List<User>>> listExpiring(Call call) {
-        return gateway.read(call, state -> List.copyOf(state.users()))
-                .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
-                        users.stream()
-                                .filter(user -> user.lifecycle().expiresAt().isPresent())
-                                .sorted(Comparator.comparing(
-                                        user -> user.lifecycle().expiresAt().orElseThrow()))
-                                .toList(),
-                        result.basis()))));
+    public List<User> listExpiring(Call call) {
+        List<User> users = gateway.read(call, state -> List.copyOf(state.users()));
+        return Blocking.compute(() -> users.stream()
+                .filter(user -> user.lifecycle().expiresAt().isPresent())
+                .sorted(Comparator.comparing(
+                        user -> user.lifecycle().expiresAt().orElseThrow()))
+                .toList());
     }
 
     /**
@@ -78,15 +73,12 @@ public final class AccountEnds {
      *
      * @param days the number of days until the accounts expire; 0 for the default
      */
-    public CompletableFuture<Result<Overview>> scheduleExpiry(Call call, List<UserId> users, int days) {
+    public Overview scheduleExpiry(Call call, List<UserId> users, int days) {
         int daysLeft = days == 0 ? (int) AccountReview.NOTICE_PERIOD.toDays() : days;
-        return Inputs.check(
-                        validateUserIds(users),
-                        require(daysLeft >= 1 && daysLeft <= DAYS_MAX, "days", "days is 1 to " + DAYS_MAX))
-                .then(valid -> gateway.read(call, state -> checkCanExpire(state, users)))
-                .thenApply(result -> result.flatMap(problem -> Inputs.check(problem)))
-                .thenCompose(result -> result.then(valid ->
-                        writeInBatches(call, users, batch -> new AccountCommand.EndAccounts(batch, daysLeft))));
+        Inputs.check(validateUserIds(users), Inputs.between("days", daysLeft, 1, DAYS_MAX));
+        Optional<Failure> problem = gateway.read(call, state -> checkCanExpire(state, users));
+        Inputs.check(problem);
+        return writeInBatches(call, users, batch -> new AccountCommand.EndAccounts(batch, daysLeft));
     }
 
     private static Optional<Failure> checkCanExpire(LibraryState state, List<UserId> users) {
@@ -99,35 +91,27 @@ public final class AccountEnds {
                         "account " + id + " can't end: it is unknown, erased, or belongs to staff or a device"));
     }
 
-    public CompletableFuture<Result<Overview>> cancelExpiry(Call call, List<UserId> users) {
-        return Inputs.check(validateUserIds(users))
-                .then(valid -> writeInBatches(call, users, AccountCommand.NoteUse::new));
+    public Overview cancelExpiry(Call call, List<UserId> users) {
+        Inputs.check(validateUserIds(users));
+        return writeInBatches(call, users, AccountCommand.NoteUse::new);
     }
 
     /**
      * Proposes one command for each batch of accounts, one batch at a time. The commands are idempotent, so they need
      * no request id.
      */
-    private CompletableFuture<Result<Overview>> writeInBatches(
-            Call call, List<UserId> users, Function<List<UserId>, AccountCommand> command) {
-        int size = Math.min(users.size(), AccountCommand.ACCOUNTS_MAX);
-        return gateway.propose(call.withRequestId(""), command.apply(users.subList(0, size)), CommandAnswer::outcome)
-                .thenCompose(writeResult -> size == users.size()
-                        ? gateway.readAfterWrite(call, writeResult, (state, any) -> overview(state))
-                        : writeResult.then(
-                                any -> writeInBatches(call, List.copyOf(users.subList(size, users.size())), command)));
+    private Overview writeInBatches(Call call, List<UserId> users, Function<List<UserId>, AccountCommand> command) {
+        for (int start = 0; start < users.size(); start += AccountCommand.ACCOUNTS_MAX) {
+            List<UserId> batch = users.subList(start, Math.min(users.size(), start + AccountCommand.ACCOUNTS_MAX));
+            gateway.propose(call.withRequestId(""), command.apply(batch));
+        }
+        return overview(call.withLocalRead());
     }
 
     private static Optional<Failure> validateUserIds(List<UserId> users) {
-        return require(
+        return Inputs.require(
                 !users.isEmpty() && users.size() <= ACCOUNTS_MAX,
                 "user_ids",
                 "user_ids names 1 to " + ACCOUNTS_MAX + " accounts");
-    }
-
-    private static Optional<Failure> require(boolean condition, String field, String text) {
-        return condition
-                ? Optional.empty()
-                : Optional.of(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, text));
     }
 }

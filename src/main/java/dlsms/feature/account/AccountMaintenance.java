@@ -1,6 +1,5 @@
 package dlsms.feature.account;
 
-import dlsms.core.model.Outcome;
 import dlsms.core.model.User;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.state.AccountReview;
@@ -8,15 +7,14 @@ import dlsms.core.model.state.Capacity;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.AccountTracker;
-import dlsms.core.statemachine.CommandAnswer;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs the periodic account tasks. Each node writes the account activity that it has seen to the log, and measures
@@ -32,8 +30,8 @@ public final class AccountMaintenance {
 
     private final Gateway gateway;
     private final AccountTracker tracker;
-    private CompletableFuture<?> activityWrite = CompletableFuture.completedFuture(null);
-    private CompletableFuture<?> reviewTask = CompletableFuture.completedFuture(null);
+    private volatile boolean isRecordingActivity;
+    private volatile boolean isReviewing;
     private volatile UserId lastReviewedId = new UserId(0);
     private volatile Instant lastMeasurementTime = Instant.EPOCH;
     private volatile Optional<Capacity> capacity = Optional.empty();
@@ -45,17 +43,18 @@ public final class AccountMaintenance {
 
     /** Starts each maintenance task that is not already running. Never blocks. */
     public void startTasks() {
-        if (activityWrite.isDone()) {
-            activityWrite = recordActivity(tracker.drainUsedAccounts(SCAN_ACCOUNTS_MAX));
+        List<UserId> activeUsers = isRecordingActivity ? List.of() : tracker.drainUsedAccounts(SCAN_ACCOUNTS_MAX);
+        if (!activeUsers.isEmpty()) {
+            isRecordingActivity = true;
+            Blocking.start(() -> recordActivity(activeUsers));
         }
-        if (reviewTask.isDone() && tracker.needsReview() && gateway.node().isLeader()) {
-            reviewTask = gateway.read(localCall(), this::findAccountsToReview)
-                    .thenCompose(result -> result.then(
-                            dueAccounts -> propose(dueAccounts, new AccountCommand.ReviewAccounts(dueAccounts))));
+        if (!isReviewing && tracker.needsReview() && gateway.node().isLeader()) {
+            isReviewing = true;
+            Blocking.start(this::reviewAccounts);
         }
         Instant now = gateway.now();
         if (Duration.between(lastMeasurementTime, now).abs().compareTo(MEASUREMENT_INTERVAL) >= 0) {
-            gateway.read(localCall(), state -> measureCapacity(state, now));
+            Blocking.start(() -> measureCapacity(now));
         }
     }
 
@@ -64,28 +63,30 @@ public final class AccountMaintenance {
         return capacity;
     }
 
-    private boolean measureCapacity(LibraryState state, Instant now) {
-        capacity = Optional.of(Capacity.of(state, gateway.machine().policy(), now));
-        lastMeasurementTime = now;
-        return true;
+    private void measureCapacity(Instant now) {
+        try {
+            capacity = Optional.of(gateway.read(
+                    localCall(), state -> Capacity.of(state, gateway.machine().policy(), now)));
+            lastMeasurementTime = now;
+        } catch (FailureException _) {
+            // The next round measures again.
+        }
     }
 
-    private CompletableFuture<?> recordActivity(List<UserId> activeUsers) {
-        if (activeUsers.isEmpty()) {
-            return activityWrite;
+    private void recordActivity(List<UserId> activeUsers) {
+        try {
+            List<UserId> users = gateway.read(localCall(), state -> filterNewlyActive(state, activeUsers));
+            List<UserId> firstBatch =
+                    users.stream().limit(AccountCommand.ACCOUNTS_MAX).toList();
+            users.stream().skip(firstBatch.size()).forEach(tracker::recordUse);
+            if (!firstBatch.isEmpty()) {
+                gateway.propose(Call.bySystem("", TIMEOUT), new AccountCommand.NoteUse(firstBatch));
+            }
+        } catch (FailureException _) {
+            activeUsers.forEach(tracker::recordUse);
+        } finally {
+            isRecordingActivity = false;
         }
-        return gateway.read(localCall(), state -> filterNewlyActive(state, activeUsers))
-                .thenCompose(result -> result.then(users -> {
-                    List<UserId> firstBatch =
-                            users.stream().limit(AccountCommand.ACCOUNTS_MAX).toList();
-                    users.stream().skip(firstBatch.size()).forEach(tracker::recordUse);
-                    return propose(firstBatch, new AccountCommand.NoteUse(firstBatch));
-                }))
-                .thenAccept(result -> {
-                    if (result instanceof Result.Failed<?>) {
-                        activeUsers.forEach(tracker::recordUse);
-                    }
-                });
     }
 
     private List<UserId> filterNewlyActive(LibraryState state, List<UserId> activeUsers) {
@@ -93,6 +94,19 @@ public final class AccountMaintenance {
         return activeUsers.stream()
                 .filter(id -> state.user(id).filter(review::shouldRecordUse).isPresent())
                 .toList();
+    }
+
+    private void reviewAccounts() {
+        try {
+            List<UserId> dueAccounts = gateway.read(localCall(), this::findAccountsToReview);
+            if (!dueAccounts.isEmpty()) {
+                gateway.propose(Call.bySystem("", TIMEOUT), new AccountCommand.ReviewAccounts(dueAccounts));
+            }
+        } catch (FailureException _) {
+            // The accounts stay due, so a later scan finds them again.
+        } finally {
+            isReviewing = false;
+        }
     }
 
     /** Scans the next batch of accounts and returns those due for review. The scan wraps around at the end. */
@@ -110,12 +124,6 @@ public final class AccountMaintenance {
             lastReviewedId = batch.size() == SCAN_ACCOUNTS_MAX ? batch.getLast().id() : new UserId(0);
         }
         return dueAccounts;
-    }
-
-    private CompletableFuture<Result<Outcome>> propose(List<UserId> users, AccountCommand command) {
-        return users.isEmpty()
-                ? CompletableFuture.completedFuture(Result.ok(new Outcome.Done()))
-                : gateway.propose(Call.bySystem("", TIMEOUT), command, CommandAnswer::outcome);
     }
 
     /**

@@ -11,9 +11,8 @@ import dlsms.integration.auth.Person;
 import dlsms.service.Call;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,32 +35,32 @@ final class LinkedUsers {
     interface OwnershipProof {
 
         /** Used when the person entered no password or code. Always returns an empty hash. */
-        OwnershipProof NONE = account -> CompletableFuture.completedFuture(Result.ok(""));
+        OwnershipProof NONE = account -> "";
 
         /**
          * If the person entered the account's password or sign-in code, returns the stored hash of that password or
          * code. The hash serves as the proof in {@link LibraryCommand.LinkPerson}.
          */
-        CompletableFuture<Result<String>> hash(User account);
+        String hash(User account);
     }
 
     /** Finds, links or creates the person's account. */
-    CompletableFuture<Result<User>> findOrLink(
-            Call call, CallOrigin origin, Person person, ExternalIdentity identity, OwnershipProof proof) {
-        return accounts.findByIdentity(call, identity)
-                .thenCompose(result -> result.then(linkedUser -> linkedUser.isPresent()
-                        ? updateIfChanged(call, person, identity, linkedUser.get())
-                        : link(call, person, identity, proof)))
-                .whenComplete((result, error) -> {
-                    if (result instanceof Result.Failed<User>(Failure.Rejected(var reason), var basis)) {
-                        SignInFlow.logRefusal(refusalHint(person, identity, reason.refusal()), origin);
-                    }
-                });
+    User findOrLink(Call call, CallOrigin origin, Person person, ExternalIdentity identity, OwnershipProof proof) {
+        try {
+            Optional<User> linkedUser = accounts.findByIdentity(call, identity);
+            return linkedUser.isPresent()
+                    ? updateIfChanged(call, person, identity, linkedUser.get())
+                    : link(call, person, identity, proof);
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Rejected(var reason)) {
+                SignInFlow.logRefusal(refusalHint(person, identity, reason.refusal()), origin);
+            }
+            throw e;
+        }
     }
 
     /** Updates the account only if the university's data differs, so most sign-ins write no log entry. */
-    private CompletableFuture<Result<User>> updateIfChanged(
-            Call call, Person person, ExternalIdentity identity, User user) {
+    private User updateIfChanged(Call call, Person person, ExternalIdentity identity, User user) {
         boolean isUpToDate = TypedText.areEquivalent(user.studentId(), person.studentId())
                 && person.role().filter(role -> role != user.role()).isEmpty()
                 && person.group()
@@ -69,32 +68,26 @@ final class LinkedUsers {
                         .isEmpty()
                 && UniversityUsers.newEmail(person, Optional.of(user)).isEmpty()
                 && UniversityUsers.newAssignment(person, Optional.of(user)).isEmpty();
-        return isUpToDate
-                ? CompletableFuture.completedFuture(Result.ok(user))
-                : accounts.link(call, linkCommand(person, identity, Optional.of(user), ""))
-                        .thenApply(result -> result.map(after -> logDifferences(person, after)));
+        if (isUpToDate) {
+            return user;
+        }
+        User updated = accounts.link(call, linkCommand(person, identity, Optional.of(user), ""));
+        logDifferences(person, updated);
+        return updated;
     }
 
-    private CompletableFuture<Result<User>> link(
-            Call call, Person person, ExternalIdentity identity, OwnershipProof proof) {
-        return accounts.findByStudentId(call, person.studentId())
-                .thenCompose(result -> result.then(existingUser -> existingUser
-                        .map(proof::hash)
-                        .orElseGet(() -> OwnershipProof.NONE.hash(null))
-                        .thenCompose(proofResult -> proofResult.then(
-                                hash -> accounts.link(call, linkCommand(person, identity, existingUser, hash))))
-                        .thenApply(linked -> linked.map(user -> {
-                            existingUser.ifPresent(before -> accounts.notifyOfLink(before, user));
-                            return user;
-                        }))))
-                .thenApply(result -> result.map(user -> {
-                    LOG.info(
-                            "event=account-linked user={} studentId={} issuer={}",
-                            user.number(),
-                            user.studentId(),
-                            identity.issuer());
-                    return logDifferences(person, user);
-                }));
+    private User link(Call call, Person person, ExternalIdentity identity, OwnershipProof proof) {
+        Optional<User> existingUser = accounts.findByStudentId(call, person.studentId());
+        String hash = existingUser.map(proof::hash).orElse("");
+        User user = accounts.link(call, linkCommand(person, identity, existingUser, hash));
+        existingUser.ifPresent(before -> accounts.notifyOfLink(before, user));
+        LOG.info(
+                "event=account-linked user={} studentId={} issuer={}",
+                user.number(),
+                user.studentId(),
+                identity.issuer());
+        logDifferences(person, user);
+        return user;
     }
 
     private static LibraryCommand.LinkPerson linkCommand(
@@ -106,7 +99,7 @@ final class LinkedUsers {
     }
 
     /** Logs a warning if the account's role or student ID differs from what the university reports. */
-    private static User logDifferences(Person person, User user) {
+    private static void logDifferences(Person person, User user) {
         if (person.role().filter(role -> role != user.role()).isPresent()) {
             UniversityUsers.logRoleKept(
                     user,
@@ -121,7 +114,6 @@ final class LinkedUsers {
                     user.studentId(),
                     person.studentId());
         }
-        return user;
     }
 
     /** Returns a log message that explains the refusal and how an administrator can resolve it. */

@@ -8,9 +8,7 @@ import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,16 +46,12 @@ public final class PasswordResets {
      * Emails a reset code if the account is eligible. To reveal nothing about the account, the result is the same
      * whether or not an email is sent, and is returned without waiting for the email.
      */
-    CompletableFuture<Result<Inputs.Success>> request(Call call, CallOrigin origin, String studentId) {
-        return Inputs.check(
-                        Inputs.required(studentId.contains("@") ? TextRule.EMAIL : TextRule.STUDENT_ID, studentId),
-                        checkAvailable())
-                .flatMap(valid -> Inputs.check(checkRateLimit(studentId, origin)))
-                .then(allowed -> access.accounts().findByIdOrEmail(call, studentId))
-                .thenApply(result -> result.map(user -> {
-                    send(user, origin);
-                    return new Inputs.Success();
-                }));
+    void request(Call call, CallOrigin origin, String studentId) {
+        Inputs.check(
+                Inputs.required(studentId.contains("@") ? TextRule.EMAIL : TextRule.STUDENT_ID, studentId),
+                checkAvailable());
+        Inputs.check(checkRateLimit(studentId, origin)); // counts the request, so only after it is known to be valid
+        send(access.accounts().findByIdOrEmail(call, studentId), origin);
     }
 
     private Optional<Failure> checkRateLimit(String studentId, CallOrigin origin) {

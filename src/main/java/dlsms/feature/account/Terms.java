@@ -12,12 +12,10 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PartialChanges;
-import dlsms.service.Result;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** Reads, sets and accepts the terms of use. Thread-safe. */
 public final class Terms {
@@ -29,7 +27,7 @@ public final class Terms {
     }
 
     /** Returns the library's details, which contain the terms. */
-    CompletableFuture<Result<PlaceDetails>> get(Call call) {
+    PlaceDetails get(Call call) {
         return gateway.read(call, state -> state.places().detailsOf(Scope.ALL));
     }
 
@@ -38,7 +36,7 @@ public final class Terms {
      *
      * @param translations the text by language tag; an empty one is removed
      */
-    CompletableFuture<Result<TermsOfUse>> set(
+    TermsOfUse set(
             Call call,
             Optional<String> text,
             Optional<String> url,
@@ -47,26 +45,26 @@ public final class Terms {
         var named = new TreeMap<String, String>();
         translations.forEach((tag, each) -> named.put(tag, normalize(each)));
         boolean keepsOmitted = !call.hasSeenSettings() && (text.isPresent() || url.isPresent() || !named.isEmpty());
-        return PartialChanges.apply(gateway, call, PlaceDetails.class, state -> {
-                    TermsOfUse stored = state.terms();
-                    String newText = text.map(Terms::normalize).orElse(keepsOmitted ? stored.text() : "");
-                    String newUrl = url.map(String::strip).orElse(keepsOmitted ? stored.url() : "");
-                    var all = new TreeMap<>(named);
-                    // The translations of an old text must not be accepted as a new version.
-                    if (keepsOmitted && !named.isEmpty() && (isCorrection || newText.equals(stored.text()))) {
-                        stored.translations().forEach(all::putIfAbsent);
-                    }
-                    return validate(new PrivacyCommand.SetTerms(newText, newUrl, isCorrection, all));
-                })
-                .thenApply(result -> result.map(TermsOfUse::of));
+        PlaceDetails library = PartialChanges.apply(gateway, call, PlaceDetails.class, state -> {
+            TermsOfUse stored = state.terms();
+            String newText = text.map(Terms::normalize).orElse(keepsOmitted ? stored.text() : "");
+            String newUrl = url.map(String::strip).orElse(keepsOmitted ? stored.url() : "");
+            var all = new TreeMap<>(named);
+            // The translations of an old text must not be accepted as a new version.
+            if (keepsOmitted && !named.isEmpty() && (isCorrection || newText.equals(stored.text()))) {
+                stored.translations().forEach(all::putIfAbsent);
+            }
+            return validate(new PrivacyCommand.SetTerms(newText, newUrl, isCorrection, all));
+        });
+        return TermsOfUse.of(library);
     }
 
-    private Result<PrivacyCommand.SetTerms> validate(PrivacyCommand.SetTerms command) {
-        return Inputs.check(
-                        validate(LibraryDetail.TERMS_TEXT, "text", command.text()),
-                        validate(LibraryDetail.TERMS_URL, "url", command.url()),
-                        validateTranslations(command))
-                .map(valid -> command);
+    private PrivacyCommand.SetTerms validate(PrivacyCommand.SetTerms command) {
+        Inputs.check(
+                validate(LibraryDetail.TERMS_TEXT, "text", command.text()),
+                validate(LibraryDetail.TERMS_URL, "url", command.url()),
+                validateTranslations(command));
+        return command;
     }
 
     private static String normalize(String text) {
@@ -107,10 +105,10 @@ public final class Terms {
                         Failure.InvalidReason.BAD_VALUE, field, problem.replace(detail.fieldName(), field)));
     }
 
-    CompletableFuture<Result<User>> accept(Call call, int version, String language) {
+    User accept(Call call, int version, String language) {
         var command = new PrivacyCommand.AcceptTerms(
                 version, LanguageTags.normalize(language).orElse(""));
-        return Inputs.check(language.isEmpty() ? Optional.empty() : Inputs.checkLanguage("language", language))
-                .then(valid -> gateway.change(call, command, User.class));
+        Inputs.check(language.isEmpty() ? Optional.empty() : Inputs.checkLanguage("language", language));
+        return gateway.change(call, command, User.class);
     }
 }

@@ -1,5 +1,6 @@
 package dlsms.feature.account;
 
+import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.state.Revisions;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.AcceptTermsRequest;
@@ -22,33 +23,32 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
 
     @Override
     public void getTerms(GetTermsRequest request, StreamObserver<TermsOfUse> to) {
-        Replies.send(
-                to,
-                incoming -> terms.get(incoming.read()),
-                library -> toMessage(dlsms.core.model.TermsOfUse.of(library)).toBuilder()
-                        .setRevision(Revisions.ofPlace(library))
-                        .build());
+        Replies.send(to, incoming -> {
+            PlaceDetails library = terms.get(incoming.read());
+            return toMessage(dlsms.core.model.TermsOfUse.of(library)).toBuilder()
+                    .setRevision(Revisions.ofPlace(library))
+                    .build();
+        });
     }
 
     @Override
     public void setTerms(SetTermsRequest request, StreamObserver<TermsOfUse> to) {
         Replies.send(
                 to,
-                incoming -> terms.set(
+                incoming -> toMessage(terms.set(
                         incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision()),
                         request.hasText() ? Optional.of(request.getText()) : Optional.empty(),
                         request.hasUrl() ? Optional.of(request.getUrl()) : Optional.empty(),
                         request.getCorrection(),
-                        request.getTranslationsMap()),
-                TermsApi::toMessage);
+                        request.getTranslationsMap())));
     }
 
     @Override
     public void acceptTerms(AcceptTermsRequest request, StreamObserver<User> to) {
         Replies.send(
                 to,
-                incoming -> terms.accept(incoming.call(""), request.getVersion(), request.getLanguage()),
-                AccountApi::user);
+                incoming ->
+                        AccountApi.user(terms.accept(incoming.call(""), request.getVersion(), request.getLanguage())));
     }
 
     private static TermsOfUse toMessage(dlsms.core.model.TermsOfUse terms) {

@@ -1,13 +1,12 @@
 package dlsms.feature.audit;
 
-import com.google.protobuf.Timestamp;
 import dlsms.core.model.value.SeatId;
-import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.Slot;
 import dlsms.feature.account.Accounts;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
 import dlsms.integration.projection.AuditQuery.RowPosition;
-import dlsms.service.Result;
+import dlsms.service.Blocking;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -48,57 +46,38 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
 
     @Override
     public void listAuditEntries(ListAuditEntriesRequest request, StreamObserver<ListAuditEntriesResponse> to) {
-        Replies.send(
-                to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
-                        .then(page -> resolveUser(
-                                        request.getUser(), reference -> accounts.resolve(incoming.read(), reference))
-                                .thenCompose(result -> result.then(user -> buildQuery(request, page, user)
-                                        .then(query -> log.search(incoming.read(), query))
-                                        .thenApply(searchResult ->
-                                                searchResult.map(entries -> toResponse(page, entries)))))),
-                response -> response);
+        Replies.send(to, incoming -> {
+            Page page = Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX);
+            Optional<Integer> user = request.getUser().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            accounts.resolve(incoming.read(), request.getUser()).value());
+            AuditLog.SearchResult found = log.search(incoming.read(), buildQuery(request, page, user));
+            return Blocking.compute(() -> toResponse(page, found));
+        });
     }
 
     @Override
     public void listSeatStays(ListSeatStaysRequest request, StreamObserver<ListSeatStaysResponse> to) {
-        Replies.send(
-                to,
-                incoming -> Convert.toOrderedSlot(request.getStartTime(), request.getEndTime())
-                        .then(period -> stays.list(incoming.read(), new SeatId(request.getSeatId()), period)),
-                AuditProtos::toStaysResponse);
-    }
-
-    private interface UserResolver {
-        CompletableFuture<Result<UserId>> resolve(String reference);
-    }
-
-    private static CompletableFuture<Result<Optional<Integer>>> resolveUser(String reference, UserResolver resolver) {
-        return reference.isEmpty()
-                ? CompletableFuture.completedFuture(Result.ok(Optional.empty()))
-                : resolver.resolve(reference)
-                        .thenApply(result -> result.map(UserId::value).map(Optional::of));
+        Replies.send(to, incoming -> {
+            Slot period = Convert.toOrderedSlot(request.getStartTime(), request.getEndTime());
+            return AuditProtos.toStaysResponse(stays.list(incoming.read(), new SeatId(request.getSeatId()), period));
+        });
     }
 
     /** Builds a query for one row more than the page size. The extra row shows whether there is a next page. */
-    private Result<AuditQuery> buildQuery(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
+    private AuditQuery buildQuery(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
         List<String> words = Stream.of(request.getQuery().strip().split("\\s+")).toList();
         Optional<RowPosition> beforePosition = RowPosition.parse(page.after());
         Optional<Integer> seat = Optional.of(request.getSeatId()).filter(id -> id != 0);
         if (beforePosition.isEmpty() && !page.after().isEmpty()) {
-            return Page.badToken();
+            throw Page.badToken();
         }
-        return timeOrDefault("end_time", request.hasEndTime(), request.getEndTime(), clock.get())
-                .flatMap(until -> timeOrDefault(
-                                "start_time",
-                                request.hasStartTime(),
-                                request.getStartTime(),
-                                until.minus(PERIOD_DEFAULT))
-                        .map(from -> new AuditQuery(from, until, user, seat, words, beforePosition, page.size() + 1)));
-    }
-
-    private static Result<Instant> timeOrDefault(String field, boolean isGiven, Timestamp time, Instant fallback) {
-        return isGiven ? Convert.instant(field, time) : Result.ok(fallback);
+        Instant until = request.hasEndTime() ? Convert.instant("end_time", request.getEndTime()) : clock.get();
+        Instant from = request.hasStartTime()
+                ? Convert.instant("start_time", request.getStartTime())
+                : until.minus(PERIOD_DEFAULT);
+        return new AuditQuery(from, until, user, seat, words, beforePosition, page.size() + 1);
     }
 
     private static ListAuditEntriesResponse toResponse(Page page, AuditLog.SearchResult searchResult) {

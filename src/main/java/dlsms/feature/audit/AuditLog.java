@@ -13,15 +13,15 @@ import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
 import dlsms.integration.projection.OutboxSearch;
 import dlsms.integration.projection.PersonalAuditRow;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -61,11 +61,10 @@ public final class AuditLog {
     }
 
     /** Searches the audit log. Names come from this node's local state, so the search works without a majority. */
-    public CompletableFuture<Result<SearchResult>> search(Call call, AuditQuery query) {
+    public SearchResult search(Call call, AuditQuery query) {
         Call localCall = call.withLocalRead(0);
-        return gateway.read(localCall, this::erasedUsers)
-                .thenCompose(result -> result.then(isErased -> findEntries(query, isErased)))
-                .thenCompose(result -> result.then(entries -> resolveNames(localCall, entries)));
+        Predicate<Integer> isErased = gateway.read(localCall, this::erasedUsers);
+        return resolveNames(localCall, findEntries(query, isErased));
     }
 
     /**
@@ -86,30 +85,27 @@ public final class AuditLog {
      * Returns the audit rows about a person. If PostgreSQL is unavailable, returns no rows instead of failing, so that
      * the person still gets the rest of their data.
      */
-    public CompletableFuture<PersonalRows> findRowsAbout(UserId user, int entriesMax, int rowsMax) {
+    public PersonalRows findRowsAbout(UserId user, int entriesMax, int rowsMax) {
         if (!projections.hasDatabase()) {
-            return gateway.runAsync(() ->
-                    new PersonalRows(false, outbox.findByUser(user, gateway.appliedIndex(), entriesMax, rowsMax)));
+            return new PersonalRows(
+                    false,
+                    Blocking.compute(() -> outbox.findByUser(user, gateway.appliedIndex(), entriesMax, rowsMax)));
         }
-        return projections
-                .auditOf(user, rowsMax)
-                .thenApply(result -> new PersonalRows(
-                        true,
-                        result instanceof Result.Ok<PersonalAuditRow.Rows> ok
-                                ? ok.value()
-                                : new PersonalAuditRow.Rows(List.of(), false)));
+        try {
+            return new PersonalRows(true, projections.auditOf(user, rowsMax));
+        } catch (FailureException _) {
+            return new PersonalRows(true, new PersonalAuditRow.Rows(List.of(), false));
+        }
     }
 
-    private CompletableFuture<Result<List<AuditEntry>>> findEntries(AuditQuery query, Predicate<Integer> isErased) {
+    private List<AuditEntry> findEntries(AuditQuery query, Predicate<Integer> isErased) {
         if (!projections.hasDatabase()) {
-            return gateway.runAsync(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), isErased)));
+            return Blocking.compute(() -> outbox.find(query, gateway.appliedIndex(), isErased));
         }
+        List<AuditEntry> rows = projections.audit(query);
         // Hide erased people here, because PostgreSQL may not have received the erasure yet.
-        return projections
-                .audit(query)
-                .thenApply(result -> result.map(rows -> rows.stream()
-                        .map(row -> row.withoutErasedUsers(isErased))
-                        .toList()));
+        return Blocking.compute(
+                () -> rows.stream().map(row -> row.withoutErasedUsers(isErased)).toList());
     }
 
     /**
@@ -122,18 +118,18 @@ public final class AuditLog {
             List<Integer> allocations,
             Optional<Instant> keptSince) {}
 
-    private CompletableFuture<Result<SearchResult>> resolveNames(Call call, List<AuditEntry> entries) {
-        return gateway.runAsync(() -> collectReferences(entries))
-                .thenCompose(references -> gateway.read(
-                        call,
-                        state -> new SearchResult(
-                                entries,
-                                indexByNumber(references.users().stream()
-                                        .map(id -> Optional.of(state.accounts().getOrPlaceholder(id)))),
-                                indexByNumber(references.seats().stream().map(state::seat)),
-                                indexByNumber(references.loanPlaces().stream().map(state.loans()::place)),
-                                indexByNumber(references.allocations().stream().map(state.loans()::allocation)),
-                                references.keptSince())));
+    private SearchResult resolveNames(Call call, List<AuditEntry> entries) {
+        References references = Blocking.compute(() -> collectReferences(entries));
+        return gateway.read(
+                call,
+                state -> new SearchResult(
+                        entries,
+                        indexByNumber(references.users().stream()
+                                .map(id -> Optional.of(state.accounts().getOrPlaceholder(id)))),
+                        indexByNumber(references.seats().stream().map(state::seat)),
+                        indexByNumber(references.loanPlaces().stream().map(state.loans()::place)),
+                        indexByNumber(references.allocations().stream().map(state.loans()::allocation)),
+                        references.keptSince()));
     }
 
     private References collectReferences(List<AuditEntry> entries) {

@@ -8,8 +8,9 @@ import dlsms.core.model.value.Slot;
 import dlsms.feature.reservations.Reservations;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
@@ -68,21 +68,20 @@ public final class SeatStays {
      */
     public record Stays(List<Stay> stays, boolean isIncomplete) {}
 
-    public CompletableFuture<Result<Stays>> list(Call call, SeatId seat, Slot period) {
-        return visitors.find(call, seat, period)
-                .thenCompose(result -> result.then(found -> loadAuditEntries(call, seat, found.reservations())
-                        .thenApply(history -> result.map(same ->
-                                new Stays(buildStays(found.reservations(), history, period), found.isIncomplete())))));
+    public Stays list(Call call, SeatId seat, Slot period) {
+        SeatVisitors.Visitors found = visitors.find(call, seat, period);
+        AuditLog.SearchResult history = loadAuditEntries(call, seat, found.reservations());
+        return new Stays(
+                Blocking.compute(() -> buildStays(found.reservations(), history, period)), found.isIncomplete());
     }
 
     /**
      * Returns the seat's audit entries. If PostgreSQL fails, the result is empty; reservations still show who was
      * there.
      */
-    private CompletableFuture<AuditLog.SearchResult> loadAuditEntries(
-            Call call, SeatId seat, List<Reservations.Detail> reservations) {
+    private AuditLog.SearchResult loadAuditEntries(Call call, SeatId seat, List<Reservations.Detail> reservations) {
         if (reservations.isEmpty()) {
-            return CompletableFuture.completedFuture(AuditLog.SearchResult.EMPTY);
+            return AuditLog.SearchResult.EMPTY;
         }
         Instant last = Collections.max(reservations.stream()
                 .map(each -> each.reservation().slot().end())
@@ -95,10 +94,11 @@ public final class SeatStays {
                 List.of(),
                 Optional.empty(),
                 EVENTS_MAX);
-        return log.search(call, query)
-                .thenApply(result -> result instanceof Result.Ok<AuditLog.SearchResult> ok
-                        ? ok.value()
-                        : AuditLog.SearchResult.EMPTY);
+        try {
+            return log.search(call.withOwnBasis(), query);
+        } catch (FailureException _) {
+            return AuditLog.SearchResult.EMPTY;
+        }
     }
 
     private static Instant arrivalTime(Reservations.Detail detail) {

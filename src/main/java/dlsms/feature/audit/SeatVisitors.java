@@ -8,12 +8,12 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.feature.reservations.ReservationList;
 import dlsms.feature.reservations.Reservations;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -48,16 +47,14 @@ public final class SeatVisitors {
 
     private record SearchResult(List<Reservation> found, boolean isIncomplete) {}
 
-    public CompletableFuture<Result<Visitors>> find(Call call, SeatId seat, Slot period) {
-        return Inputs.check(validatePeriod(period))
-                .then(valid -> gateway.readSeat(
-                        call,
-                        seat,
-                        (state, schedule) ->
-                                new SeatData(schedule, state.lastIds().reservation())))
-                .thenCompose(result -> result.then(seatData -> gateway.runAsync(() -> search(seatData, period))
-                        .thenCompose(search ->
-                                gateway.read(call.withLocalRead(result.index()), state -> toVisitors(state, search)))));
+    public Visitors find(Call call, SeatId seat, Slot period) {
+        Inputs.check(validatePeriod(period));
+        SeatData seatData = gateway.readSeat(
+                call,
+                seat,
+                (state, schedule) -> new SeatData(schedule, state.lastIds().reservation()));
+        SearchResult found = Blocking.compute(() -> search(seatData, period));
+        return gateway.read(call.withLocalRead(), state -> toVisitors(state, found));
     }
 
     private static Optional<Failure> validatePeriod(Slot period) {

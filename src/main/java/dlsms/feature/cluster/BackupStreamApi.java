@@ -2,7 +2,7 @@ package dlsms.feature.cluster;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.GrpcErrors;
 import dlsms.threads.Threads;
@@ -50,49 +50,33 @@ public final class BackupStreamApi<M> {
         var stream = new BackupStreamApi<>(to, message, CallContext.current());
         to.setOnReadyHandler(() -> stream.trySubmit(stream::sendWhileReady));
         to.setOnCancelHandler(() -> stream.trySubmit(stream::close));
-        stream.context
-                .requireRecentSignIn()
-                .then(recent -> backups.open(stream.context.actor()))
-                .whenComplete((result, error) -> stream.onOpened(result, Optional.ofNullable(error)));
+        stream.trySubmit(() -> stream.begin(backups));
     }
 
-    // Starts streaming on this stream's thread. If that thread has already ended because the caller cancelled, closes
-    // the backup instead.
-    private void onOpened(Result<Backups.Source> result, Optional<Throwable> error) {
-        if (!trySubmit(() -> begin(result, error))
-                && result instanceof Result.Ok<Backups.Source>(var backup, var ignored)) {
-            backup.close();
-        }
-    }
-
-    private boolean trySubmit(Runnable step) {
+    private void trySubmit(Runnable step) {
         try {
             executor.execute(step);
-            return true;
         } catch (RejectedExecutionException e) {
             LOG.debug("event=backup-is-over");
-            return false;
         }
     }
 
-    private void begin(Result<Backups.Source> result, Optional<Throwable> error) {
-        if (error.isPresent()) {
-            fail(error.get());
+    private void begin(Backups backups) {
+        try {
+            context.requireRecentSignIn();
+            source = Optional.of(backups.open(context.actor()));
+        } catch (FailureException e) {
+            responses.onError(GrpcErrors.of(e.failure()));
+            close();
+            return;
+        } catch (RuntimeException e) {
+            fail(e);
             return;
         }
-        switch (result) {
-            case Result.Ok<Backups.Source>(var backup, var ignored) -> {
-                source = Optional.of(backup);
-                if (responses.isCancelled()) {
-                    close();
-                } else {
-                    sendWhileReady();
-                }
-            }
-            case Result.Failed<Backups.Source>(var failure, var ignored) -> {
-                responses.onError(GrpcErrors.of(failure));
-                close();
-            }
+        if (responses.isCancelled()) {
+            close();
+        } else {
+            sendWhileReady();
         }
     }
 

@@ -3,13 +3,13 @@ package dlsms.feature.cluster;
 import dlsms.core.model.Actor;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.service.BackgroundWrites;
+import dlsms.service.Blocking;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -47,16 +47,16 @@ public final class Backups implements AutoCloseable {
     /**
      * Opens a backup, which the caller must close. Fails with Busy if {@link #CONCURRENT_BACKUPS_MAX} backups are open.
      */
-    public CompletableFuture<Result<Source>> open() {
-        return gateway.runAsync(this::tryOpen);
+    public Source open() {
+        return Blocking.compute(this::tryOpen);
     }
 
     /** Opens a backup for a caller. The access is recorded in the audit log as soon as the cluster has a majority. */
-    CompletableFuture<Result<Source>> open(Actor caller) {
-        return open().thenApply(result -> result.map(source -> {
-            backgroundWrites.propose(caller, new LibraryCommand.Operation("download of a backup", ""), () -> {});
-            return source;
-        }));
+    Source open(Actor caller) {
+        Source source = open();
+        var download = new LibraryCommand.Operation("download of a backup", "");
+        Blocking.start(() -> backgroundWrites.propose(caller, download, () -> {}));
+        return source;
     }
 
     /** Aborts all open backups, so that the storage can be closed. */
@@ -66,14 +66,14 @@ public final class Backups implements AutoCloseable {
         List.copyOf(openBackups).forEach(OpenBackup::close);
     }
 
-    private Result<Source> tryOpen() {
+    private Source tryOpen() {
         if (!permits.tryAcquire()) {
-            return Result.failed(new Failure.Busy("backupsMax"));
+            throw new FailureException(new Failure.Busy("backupsMax"));
         }
         try {
             var backup = new OpenBackup(snapshotOpener.get());
             openBackups.add(backup);
-            return new Result.Ok<>(backup, gateway.appliedIndex());
+            return backup;
         } catch (RuntimeException e) {
             permits.release();
             throw e;

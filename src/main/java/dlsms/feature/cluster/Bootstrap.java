@@ -1,18 +1,17 @@
 package dlsms.feature.cluster;
 
 import dlsms.core.model.Cluster;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Role;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.engine.hash.Sha256;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Readiness;
-import dlsms.service.Result;
 import dlsms.threads.Threads;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -57,7 +56,7 @@ public final class Bootstrap implements AutoCloseable {
     private volatile InitialData initialData = new InitialData(false, Optional.empty()); // replaced at start
 
     /** The number of records that were missing at this node's last check as a follower. */
-    private volatile int previousMissingCount;
+    private int previousMissingCount;
 
     /** The names of the records that the rules have refused. They are not proposed again. */
     private final Set<String> refusedRecords = ConcurrentHashMap.newKeySet();
@@ -100,7 +99,6 @@ public final class Bootstrap implements AutoCloseable {
 
     /** Starts adding the missing initial data, and retries until all of it exists. */
     public void start() {
-        completion.thenRunAsync(() -> initialData.staff().ifPresent(this::warnUnlessStaff), executor);
         executor.execute(this::begin);
     }
 
@@ -108,11 +106,18 @@ public final class Bootstrap implements AutoCloseable {
         try {
             initialData = initialDataSupplier.get();
             gateway.machine().addStateListener(this::completeIfInitialized);
-            checkMissing();
         } catch (RuntimeException e) {
             LOG.warn("event=bootstrap-cannot-begin", e);
             executor.schedule(this::begin, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+            return;
         }
+        while (!completion.isDone()) {
+            if (executor.isShutdown()) {
+                return;
+            }
+            checkMissing();
+        }
+        initialData.staff().ifPresent(this::warnUnlessStaff);
     }
 
     /** Returns a future that completes when this node's state contains all the initial data. */
@@ -135,68 +140,73 @@ public final class Bootstrap implements AutoCloseable {
         }
     }
 
-    // Checks for missing data with a linearizable read, because a new leader may not have applied all entries yet.
     private void checkMissing() {
         CompletableFuture<Void> leaderChange =
                 gateway.node().nextLeaderChange(); // before the read, so no election is missed
-        gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::findMissing)
-                .whenComplete(
-                        (result, error) -> onMissingChecked(error == null ? result : readFailure(error), leaderChange));
-    }
-
-    private void onMissingChecked(Result<List<SampleData.MissingRecord>> result, CompletableFuture<Void> leaderChange) {
-        switch (result) {
-            case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored)
-            when missing.isEmpty() -> completion.complete(null);
-            case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored)
-            when gateway.node().isLeader() || missing.size() == previousMissingCount -> propose(missing, 0);
+        Optional<List<SampleData.MissingRecord>> missing = readMissing();
+        if (missing.isEmpty()) {
+            awaitChange(leaderChange, RETRY_DELAY_MILLIS); // the read usually fails because there is no leader yet
+        } else if (missing.get().isEmpty()) {
+            completion.complete(null);
+        } else if (gateway.node().isLeader() || missing.get().size() == previousMissingCount) {
+            propose(missing.get());
+        } else {
             // Give the leader time to add the data, then check again. Some data may still be missing then, because the
             // leader's options may request less data than this node's.
-            case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored) -> {
-                previousMissingCount = missing.size();
-                leaderChange
-                        .completeOnTimeout(null, LEADER_WAIT_MILLIS, TimeUnit.MILLISECONDS)
-                        .thenRunAsync(this::checkMissing, executor);
-            }
-            // The read usually fails because there is no leader yet.
-            case Result.Failed<List<SampleData.MissingRecord>> failed ->
-                leaderChange
-                        .completeOnTimeout(null, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS)
-                        .thenRunAsync(this::checkMissing, executor);
+            previousMissingCount = missing.get().size();
+            awaitChange(leaderChange, LEADER_WAIT_MILLIS);
         }
+    }
+
+    /** Reads linearizably, because a new leader may not have applied all entries yet. Returns empty on failure. */
+    private Optional<List<SampleData.MissingRecord>> readMissing() {
+        try {
+            return Optional.of(gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::findMissing));
+        } catch (FailureException _) {
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            // All reads fail while the node shuts down, so don't warn then.
+            if (!executor.isShutdown()) {
+                LOG.warn("event=bootstrap-cannot-look", e);
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Waits until the leader changes, the initial data is complete, or the time is up. */
+    private void awaitChange(CompletableFuture<Void> leaderChange, long millis) {
+        Blocking.await(CompletableFuture.anyOf(leaderChange, completion)
+                .completeOnTimeout(null, millis, TimeUnit.MILLISECONDS));
     }
 
     private void warnUnlessStaff(FirstStaff staff) {
-        gateway.read(
-                        Call.bySystem("", COMMAND_TIMEOUT),
-                        state -> state.userByStudentId(staff.studentId()).filter(user -> !user.isStaff()))
-                .thenAccept(result -> {
-                    if (result instanceof Result.Ok<Optional<User>>(Optional<User> student, var ignored)
-                            && student.isPresent()) {
-                        LOG.warn("event=first-staff-is-student studentId={}", staff.studentId());
-                    }
-                });
+        try {
+            Optional<User> user =
+                    gateway.read(Call.bySystem("", COMMAND_TIMEOUT), state -> state.userByStudentId(staff.studentId()));
+            if (user.isPresent() && !user.get().isStaff()) {
+                LOG.warn("event=first-staff-is-student studentId={}", staff.studentId());
+            }
+        } catch (FailureException _) {
+            // Only the warning is lost.
+        }
     }
 
-    private void propose(List<SampleData.MissingRecord> missing, int index) {
-        if (index == missing.size()) {
-            checkMissing();
-            return;
+    private void propose(List<SampleData.MissingRecord> missing) {
+        for (SampleData.MissingRecord record : missing) {
+            try {
+                gateway.propose(Call.bySystem(requestId(record), COMMAND_TIMEOUT), record.command());
+            } catch (RuntimeException e) {
+                if (e instanceof FailureException failed && failed.failure() instanceof Failure.Rejected(var why)) {
+                    LOG.warn("event=not-added what=\"{}\" why=\"{}\"", record.name(), why.text());
+                    refusedRecords.add(record.name());
+                    continue;
+                }
+                Throwable fault = e instanceof FailureException ? null : e;
+                LOG.info("event=not-added-yet what={} result={}", record.name(), e.getMessage(), fault);
+                Blocking.sleep(RETRY_DELAY_MILLIS);
+                return;
+            }
         }
-        SampleData.MissingRecord record = missing.get(index);
-        gateway.propose(Call.bySystem(requestId(record), COMMAND_TIMEOUT), record.command(), CommandAnswer::outcome)
-                .whenComplete((result, error) -> {
-                    if (error == null && result instanceof Result.Ok<Outcome>(Outcome outcome, var ignored)) {
-                        if (outcome instanceof Outcome.Rejected rejection) {
-                            LOG.warn("event=not-added what=\"{}\" why=\"{}\"", record.name(), rejection.text());
-                            refusedRecords.add(record.name());
-                        }
-                        propose(missing, index + 1);
-                    } else {
-                        LOG.info("event=not-added-yet what={} result={}", record.name(), result, error);
-                        retryLater();
-                    }
-                });
     }
 
     // Derives a request id from the cluster's secret, so that all nodes use the same id and callers cannot guess it.
@@ -248,19 +258,5 @@ public final class Bootstrap implements AutoCloseable {
         random.nextBytes(id);
         random.nextBytes(secret);
         return new Cluster(HexFormat.of().formatHex(id), secret);
-    }
-
-    private void retryLater() {
-        if (!executor.isShutdown()) {
-            executor.schedule(this::checkMissing, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private Result<List<SampleData.MissingRecord>> readFailure(Throwable error) {
-        // All reads fail while the node shuts down, so don't warn then.
-        if (!executor.isShutdown()) {
-            LOG.warn("event=bootstrap-cannot-look", error);
-        }
-        return Result.failed(new Failure.Unavailable(Failure.Reason.NOT_CONFIRMED, "the node is closing"));
     }
 }

@@ -6,19 +6,20 @@ import dlsms.core.model.value.Level;
 import dlsms.core.statemachine.LogTail;
 import dlsms.engine.node.NodeView;
 import dlsms.engine.port.Deadline;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -54,42 +55,46 @@ public final class ClusterView {
      * @param withHash whether to hash the whole state, which occupies the main loop for seconds if the state is near
      *     the limits
      */
-    public CompletableFuture<Result<NodeStatus>> status(Call call, boolean withHash) {
-        return gateway.read(
-                        call.withLocalRead(0),
-                        state -> new NodeStatus.State(
-                                gateway.appliedIndex(),
-                                state.liveReservationCount(),
-                                withHash ? Optional.of(state.hash()) : Optional.empty(),
-                                state.retention().days(),
-                                levels(),
-                                gateway.aheadMillis()))
-                .thenApply(result -> result.map(this::status));
+    public NodeStatus status(Call call, boolean withHash) {
+        return status(gateway.read(
+                call.withLocalRead(0),
+                state -> new NodeStatus.State(
+                        gateway.appliedIndex(),
+                        state.liveReservationCount(),
+                        withHash ? Optional.of(state.hash()) : Optional.empty(),
+                        state.retention().days(),
+                        levels(),
+                        gateway.aheadMillis())));
     }
 
     /**
-     * Returns the newest entries of this node's log, oldest first.
+     * Returns the newest entries of this node's log, oldest first. Lines about erased users are anonymized. If the
+     * lookup of erased users times out, all lines are anonymized.
      *
      * @param count 1 to {@link #LINES_MAX}, or 0 for the default
      */
-    public CompletableFuture<Result<List<LogLine>>> tail(int count) {
-        return Inputs.check(validateCount(count))
-                .then(valid -> gateway.runAsync(() -> readNewestLines(count == 0 ? LINES_DEFAULT : count))
-                        .thenCompose(lines -> lines));
+    public List<LogLine> tail(int count) {
+        Inputs.check(validateCount(count));
+        long lastIndex = gateway.node().view().lastIndex();
+        List<LogTail.Line> lines = Blocking.compute(() -> log.upTo(lastIndex, count == 0 ? LINES_DEFAULT : count));
+        List<Boolean> isAnonymous = findLinesToAnonymize(lines);
+        return Blocking.compute(() -> IntStream.range(0, lines.size())
+                .mapToObj(at -> toLogLine(lines.get(at), isAnonymous.get(at)))
+                .toList());
     }
 
     /**
-     * Transfers leadership. The result completes when this node sees the new leader.
+     * Transfers leadership, and returns when this node sees the new leader.
      *
      * @param targetNodeId the new leader; empty for the voter whose log is most up to date
      */
-    public CompletableFuture<Result<String>> transferLeadership(Call call, String targetNodeId) {
-        return chooseSuccessor(gateway.node().view(), targetNodeId).then(successor -> {
-            if (!successor.equals(gateway.node().view().self())) {
-                gateway.node().transferTo(successor);
-            }
-            return awaitLeader(successor, call.deadline(gateway.node().clock()));
-        });
+    public String transferLeadership(Call call, String targetNodeId) {
+        String successor = chooseSuccessor(gateway.node().view(), targetNodeId);
+        if (!successor.equals(gateway.node().view().self())) {
+            gateway.node().transferTo(successor);
+        }
+        awaitLeader(successor, call.deadline(gateway.node().clock()));
+        return successor;
     }
 
     private NodeStatus.Levels levels() {
@@ -109,30 +114,21 @@ public final class ClusterView {
                 projections.status());
     }
 
-    /**
-     * Reads the newest log entries from disk. Lines about erased users are anonymized. If the lookup of erased users
-     * times out, all lines are anonymized.
-     */
-    private CompletableFuture<Result<List<LogLine>>> readNewestLines(int count) {
-        NodeView node = gateway.node().view();
-        List<LogTail.Line> lines = log.upTo(node.lastIndex(), count);
-        List<Predicate<LibraryState>> erasureChecks = lines.stream()
+    private List<Boolean> findLinesToAnonymize(List<LogTail.Line> lines) {
+        List<Predicate<LibraryState>> erasureChecks = Blocking.compute(() -> lines.stream()
                 .map(line -> line.request()
                         .map(request -> LogErasureCheck.forRequest(request, gateway.machine()::readPastReservation))
                         .orElse(state -> false))
-                .toList();
-        return gateway.read(
-                        Call.bySystem("", STATE_READ_TIMEOUT).withLocalRead(0),
-                        state -> erasureChecks.stream()
-                                .map(check -> check.test(state))
-                                .toList())
-                .thenApply(read -> IntStream.range(0, lines.size())
-                        .mapToObj(at -> toLogLine(
-                                lines.get(at),
-                                !(read instanceof Result.Ok<List<Boolean>> erased)
-                                        || erased.value().get(at)))
-                        .toList())
-                .thenApply(logLines -> new Result.Ok<>(logLines, node.appliedIndex()));
+                .toList());
+        try {
+            return gateway.read(
+                    Call.bySystem("", STATE_READ_TIMEOUT).withLocalRead(0),
+                    state -> erasureChecks.stream()
+                            .map(check -> check.test(state))
+                            .toList());
+        } catch (FailureException _) {
+            return Collections.nCopies(lines.size(), true);
+        }
     }
 
     private static LogLine toLogLine(LogTail.Line line, boolean isAnonymous) {
@@ -149,12 +145,12 @@ public final class ClusterView {
                         Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "count", "count is 0 to " + LINES_MAX));
     }
 
-    private Result<String> chooseSuccessor(NodeView node, String targetNodeId) {
+    private String chooseSuccessor(NodeView node, String targetNodeId) {
         if (node.leader().filter(node.self()::equals).isEmpty()) {
-            return Result.failed(gateway.notLeader());
+            throw new FailureException(gateway.notLeader());
         }
         if (targetNodeId.equals(node.self())) {
-            return Result.ok(targetNodeId);
+            return targetNodeId;
         }
         Set<String> voters = node.members().members().stream()
                 .filter(member -> member.role().equals("voter"))
@@ -165,26 +161,24 @@ public final class ClusterView {
                 .filter(peer ->
                         targetNodeId.isEmpty() ? peer.active() : peer.id().equals(targetNodeId))
                 .max(Comparator.comparingLong(NodeView.PeerView::matchIndex))
-                .map(peer -> Result.ok(peer.id()))
-                .orElseGet(() -> Result.failed(Failure.Invalid.of(
-                        Failure.InvalidReason.BAD_VALUE,
-                        "to",
-                        "there is no other node to hand leadership to: " + targetNodeId)));
+                .map(NodeView.PeerView::id)
+                .orElseThrow(
+                        () -> Inputs.badValue("to", "there is no other node to hand leadership to: " + targetNodeId));
     }
 
-    private CompletableFuture<Result<String>> awaitLeader(String expectedLeader, Deadline deadline) {
-        CompletableFuture<Void> change = gateway.node().nextLeaderChange();
-        Optional<String> leader = gateway.node().leader();
-        if (leader.filter(expectedLeader::equals).isPresent()) {
-            return CompletableFuture.completedFuture(new Result.Ok<>(expectedLeader, gateway.appliedIndex()));
+    private void awaitLeader(String expectedLeader, Deadline deadline) {
+        while (true) {
+            var change = gateway.node().nextLeaderChange(); // before the check, so no election is missed
+            if (gateway.node().leader().filter(expectedLeader::equals).isPresent()) {
+                return;
+            }
+            if (deadline.isExpiredOrCancelled(gateway.node().clock())) {
+                throw new FailureException(gateway.unavailable(
+                        Failure.Reason.OUTCOME_UNKNOWN, expectedLeader + " has not taken over leadership yet"));
+            }
+            long remainingNanos = deadline.remaining(gateway.node().clock()).toNanos();
+            Blocking.await(change.completeOnTimeout(null, remainingNanos, TimeUnit.NANOSECONDS));
         }
-        if (deadline.isExpiredOrCancelled(gateway.node().clock())) {
-            return CompletableFuture.completedFuture(Result.failed(gateway.unavailable(
-                    Failure.Reason.OUTCOME_UNKNOWN, expectedLeader + " has not taken over leadership yet")));
-        }
-        long remainingNanos = deadline.remaining(gateway.node().clock()).toNanos();
-        return gateway.onIoThread(change.completeOnTimeout(null, remainingNanos, TimeUnit.NANOSECONDS))
-                .thenCompose(ignored -> awaitLeader(expectedLeader, deadline));
     }
 
     private static long cpuMillis() {

@@ -4,20 +4,17 @@ import dlsms.core.model.DrawResult;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import dlsms.threads.Threads;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +38,6 @@ public final class ExpiryScheduler implements AutoCloseable {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
 
     private final Gateway gateway;
-    private final AtomicBoolean isProposalInFlight = new AtomicBoolean();
     private final SecureRandom random = new SecureRandom();
     private Instant lastOutageEnd;
     private final ScheduledExecutorService executor =
@@ -64,15 +60,18 @@ public final class ExpiryScheduler implements AutoCloseable {
 
     void expireIfDue() {
         logOutage();
-        if (gateway.node().isLeader() && dueCommand().isPresent() && isProposalInFlight.compareAndSet(false, true)) {
-            gateway.read(Call.bySystem("", COMMAND_TIMEOUT), state -> true)
-                    .thenCompose(confirmed -> confirmed.then(yes -> proposeDueCommand()))
-                    .whenComplete((result, error) -> {
-                        if (error != null && !executor.isShutdown()) {
-                            LOG.warn("event=sweep-failed", error);
-                        }
-                        isProposalInFlight.set(false);
-                    });
+        if (!gateway.node().isLeader() || dueCommand().isEmpty()) {
+            return;
+        }
+        try {
+            gateway.read(Call.bySystem("", COMMAND_TIMEOUT), _ -> true); // confirms the leadership
+            proposeDueCommands();
+        } catch (FailureException _) {
+            // The next check tries again.
+        } catch (RuntimeException e) {
+            if (!executor.isShutdown()) {
+                LOG.warn("event=sweep-failed", e);
+            }
         }
     }
 
@@ -84,25 +83,26 @@ public final class ExpiryScheduler implements AutoCloseable {
         lastOutageEnd = end;
     }
 
-    private CompletableFuture<Result<Outcome>> proposeDueCommand() {
-        Optional<LibraryCommand> command = gateway.node().isLeader() ? dueCommand() : Optional.empty();
-        return command.map(due -> gateway.propose(Call.bySystem("", COMMAND_TIMEOUT), due, CommandAnswer::outcome)
-                        .thenCompose(result -> due instanceof DrawCommand
-                                ? result.then(this::continueDraw)
-                                : CompletableFuture.completedFuture(result)))
-                .orElseGet(() -> CompletableFuture.completedFuture(Result.ok(new Outcome.Done())));
-    }
-
-    /** Proposes the next batch at once, because the day's seats are locked until the draw is over. */
-    private CompletableFuture<Result<Outcome>> continueDraw(Outcome batch) {
-        if (batch instanceof Outcome.Changed(DrawResult totals)) {
-            LOG.info(
-                    "event=draw-finished day={} entries={} without_seat={}",
-                    totals.day(),
-                    totals.entryCount(),
-                    totals.withoutSeat());
+    /** Follows a batch of a draw with the next command at once, because the day's seats are locked until it is over. */
+    private void proposeDueCommands() {
+        while (gateway.node().isLeader()) {
+            Optional<LibraryCommand> due = dueCommand();
+            if (due.isEmpty()) {
+                return;
+            }
+            Outcome outcome = gateway.propose(Call.bySystem("", COMMAND_TIMEOUT), due.get())
+                    .outcome();
+            if (!(due.get() instanceof DrawCommand)) {
+                return;
+            }
+            if (outcome instanceof Outcome.Changed(DrawResult totals)) {
+                LOG.info(
+                        "event=draw-finished day={} entries={} without_seat={}",
+                        totals.day(),
+                        totals.entryCount(),
+                        totals.withoutSeat());
+            }
         }
-        return proposeDueCommand();
     }
 
     /** Returns the command that is due now, if any. */

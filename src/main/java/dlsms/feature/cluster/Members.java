@@ -5,14 +5,15 @@ import dlsms.engine.node.NodeView;
 import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.port.Deadline;
 import dlsms.engine.port.ProposalOutcome;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
@@ -47,8 +48,8 @@ public final class Members {
     public record Member(String id, String address, String role, long diskId) {}
 
     /** Lists the members, ordered by name. Works without a leader. */
-    public CompletableFuture<Result<View>> list() {
-        return CompletableFuture.completedFuture(Result.ok(view()));
+    public View list() {
+        return view(0);
     }
 
     /**
@@ -56,51 +57,40 @@ public final class Members {
      *
      * @param address the HOST:PORT of its peer port
      */
-    public CompletableFuture<Result<View>> add(Call call, String name, String address) {
-        return Inputs.check(validateName(name), validateAddress(address))
-                .then(valid -> change(call, (node, deadline) -> node.addMember(name, address, deadline)));
+    public View add(Call call, String name, String address) {
+        Inputs.check(validateName(name), validateAddress(address));
+        return change(call, (node, deadline) -> node.addMember(name, address, deadline));
     }
 
     /** Promotes a learner that has caught up to a voter. */
-    public CompletableFuture<Result<View>> promote(Call call, String name) {
-        return Inputs.check(validateName(name))
-                .then(valid -> change(call, (node, deadline) -> node.promoteMember(name, deadline)));
+    public View promote(Call call, String name) {
+        Inputs.check(validateName(name));
+        return change(call, (node, deadline) -> node.promoteMember(name, deadline));
     }
 
     /** Removes a node from the cluster. The node may be the leader. */
-    public CompletableFuture<Result<View>> remove(Call call, String name) {
-        return Inputs.check(validateName(name))
-                .then(valid -> change(call, (node, deadline) -> node.removeMember(name, deadline)));
+    public View remove(Call call, String name) {
+        Inputs.check(validateName(name));
+        return change(call, (node, deadline) -> node.removeMember(name, deadline));
     }
 
-    private CompletableFuture<Result<View>> change(
-            Call call, BiFunction<Node, Deadline, CompletableFuture<ProposalOutcome>> change) {
+    private View change(Call call, BiFunction<Node, Deadline, Future<ProposalOutcome>> change) {
         Node node = gateway.node();
         if (!node.isLeader()) {
-            return CompletableFuture.completedFuture(notLeaderFailure());
+            throw new FailureException(gateway.notLeader());
         }
-        return gateway.onIoThread(change.apply(node, Deadline.in(call.timeout(), node.clock())))
-                .thenApply(this::toResult);
-    }
-
-    private Result<View> toResult(ProposalOutcome outcome) {
-        return switch (outcome) {
-            case AppliedProposal applied -> new Result.Ok<>(view(applied.index()), applied.index());
+        return switch (Blocking.await(change.apply(node, Deadline.in(call.timeout(), node.clock())))) {
+            case AppliedProposal applied -> {
+                call.basis().recordWrite(applied.index(), true, false);
+                yield view(applied.index());
+            }
             case ProposalOutcome.Refused(String why) ->
-                gateway.node().isLeader() ? Result.failed(new Failure.NotNow(why)) : notLeaderFailure();
+                throw new FailureException(node.isLeader() ? new Failure.NotNow(why) : gateway.notLeader());
             case ProposalOutcome.Busy(String limit, long retryMillis) ->
-                Result.failed(new Failure.Busy(limit, retryMillis));
+                throw new FailureException(new Failure.Busy(limit, retryMillis));
             case ProposalOutcome.Unknown(String why) ->
-                Result.failed(gateway.unavailable(Failure.Reason.OUTCOME_UNKNOWN, why));
+                throw new FailureException(gateway.unavailable(Failure.Reason.OUTCOME_UNKNOWN, why));
         };
-    }
-
-    private Result<View> notLeaderFailure() {
-        return Result.failed(gateway.notLeader());
-    }
-
-    private View view() {
-        return view(0);
     }
 
     // Returns the membership. The NodeView may be slightly out of date, and still show a membership change as

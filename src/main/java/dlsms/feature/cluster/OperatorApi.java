@@ -6,7 +6,6 @@ import com.google.protobuf.util.Durations;
 import dlsms.core.model.state.Retention;
 import dlsms.integration.auth.TokenKeyFingerprints;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.service.grpc.UpdateMasks;
@@ -34,7 +33,6 @@ import dlsms.wire.v1.VerifyProjectionRequest;
 import dlsms.wire.v1.VerifyProjectionResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** Implements the gRPC service dlsms.v1.OperatorService. */
 public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBase {
@@ -54,17 +52,17 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
 
     @Override
     public void getNode(GetNodeRequest request, StreamObserver<Node> to) {
-        Replies.send(
-                to,
-                incoming -> services.cluster().status(incoming.read(), request.getStateHash()),
-                status -> OperatorProtos.toNode(status, keyFingerprints));
+        Replies.send(to, incoming -> {
+            NodeStatus status = services.cluster().status(incoming.read(), request.getStateHash());
+            return OperatorProtos.toNode(status, keyFingerprints);
+        });
     }
 
     @Override
     public void listLogEntries(ListLogEntriesRequest request, StreamObserver<ListLogEntriesResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> services.cluster().tail(request.getPageSize()),
+                _ -> services.cluster().tail(request.getPageSize()),
                 lines -> ListLogEntriesResponse.newBuilder()
                         .addAllEntries(
                                 lines.stream().map(OperatorProtos::toLogEntry).toList())
@@ -84,39 +82,39 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
 
     @Override
     public void listMembers(ListMembersRequest request, StreamObserver<ListMembersResponse> to) {
-        Replies.send(
-                to,
-                incoming -> services.members().list(),
-                view -> ListMembersResponse.newBuilder()
-                        .addAllMembers(view.members().stream()
-                                .map(OperatorProtos::toMember)
-                                .toList())
-                        .setLeader(view.leader())
-                        .build());
+        Replies.send(to, _ -> {
+            Members.View view = services.members().list();
+            return ListMembersResponse.newBuilder()
+                    .addAllMembers(view.members().stream()
+                            .map(OperatorProtos::toMember)
+                            .toList())
+                    .setLeader(view.leader())
+                    .build();
+        });
     }
 
     @Override
     public void createMember(CreateMemberRequest request, StreamObserver<Member> to) {
-        Replies.send(
-                to,
-                incoming -> services.members().add(incoming.read(), request.getId(), request.getAddress()),
-                view -> findMemberMessage(view, request.getId()));
+        Replies.send(to, incoming -> {
+            Members.View view = services.members().add(incoming.read(), request.getId(), request.getAddress());
+            return findMemberMessage(view, request.getId());
+        });
     }
 
     @Override
     public void promoteMember(PromoteMemberRequest request, StreamObserver<Member> to) {
-        Replies.send(
-                to,
-                incoming -> services.members().promote(incoming.read(), request.getMember()),
-                view -> findMemberMessage(view, request.getMember()));
+        Replies.send(to, incoming -> {
+            Members.View view = services.members().promote(incoming.read(), request.getMember());
+            return findMemberMessage(view, request.getMember());
+        });
     }
 
     @Override
     public void deleteMember(DeleteMemberRequest request, StreamObserver<Empty> to) {
-        Replies.send(
-                to,
-                incoming -> services.members().remove(incoming.read(), request.getMember()),
-                view -> Empty.getDefaultInstance());
+        Replies.send(to, incoming -> {
+            services.members().remove(incoming.read(), request.getMember());
+            return Empty.getDefaultInstance();
+        });
     }
 
     private static Member findMemberMessage(Members.View view, String id) {
@@ -129,57 +127,46 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
 
     @Override
     public void transferLeadership(TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> to) {
-        Replies.send(
-                to,
-                incoming -> services.cluster().transferLeadership(incoming.read(), request.getMember()),
-                leader -> TransferLeadershipResponse.newBuilder()
-                        .setLeader(leader)
-                        .build());
+        Replies.send(to, incoming -> {
+            String leader = services.cluster().transferLeadership(incoming.read(), request.getMember());
+            return TransferLeadershipResponse.newBuilder().setLeader(leader).build();
+        });
     }
 
     @Override
     public void setTimeBack(SetTimeBackRequest request, StreamObserver<SetTimeBackResponse> to) {
-        Replies.send(
-                to,
-                incoming -> services.stateTime().setBack(incoming.call("")),
-                reset -> SetTimeBackResponse.newBuilder()
-                        .setTime(Convert.timestamp(reset.now()))
-                        .setAhead(Durations.fromMillis(reset.ahead().toMillis()))
-                        .build());
+        Replies.send(to, incoming -> {
+            StateTime.ResetResult reset = services.stateTime().setBack(incoming.call(""));
+            return SetTimeBackResponse.newBuilder()
+                    .setTime(Convert.timestamp(reset.now()))
+                    .setAhead(Durations.fromMillis(reset.ahead().toMillis()))
+                    .build();
+        });
     }
 
     @Override
     public void getSettings(GetSettingsRequest request, StreamObserver<Settings> to) {
-        Replies.send(to, incoming -> services.retention().getAll(incoming.read()), OperatorApi::toSettingsMessage);
+        Replies.send(to, incoming -> toSettingsMessage(services.retention().getAll(incoming.read())));
     }
 
     @Override
     public void updateSettings(UpdateSettingsRequest request, StreamObserver<Settings> to) {
-        Replies.send(
-                to,
-                incoming -> {
-                    Call call = incoming.call("");
-                    Call readCall = incoming.read();
-                    return UpdateMasks.changedFields(
-                                    List.of(KEEP_NAMES_DAYS_FIELD, RETENTION_DAYS_FIELD),
-                                    request.getUpdateMask(),
-                                    request.getSettings())
-                            .then(fields -> update(call, fields, request.getSettings()))
-                            .thenCompose(done ->
-                                    done.then(any -> services.retention().getAll(readCall)));
-                },
-                OperatorApi::toSettingsMessage);
-    }
-
-    // Updates each field with its own command. Only the first carries the request id; the rest are idempotent.
-    private CompletableFuture<Result<Integer>> update(Call call, List<String> fields, Settings settings) {
-        CompletableFuture<Result<Integer>> firstUpdate = fields.getFirst().equals(RETENTION_DAYS_FIELD)
-                ? services.retention().setHistoryDays(call, settings.getRetentionDays())
-                : services.retention().setNameRetentionDays(call, settings.getKeepNamesDays());
-        return fields.size() == 1
-                ? firstUpdate
-                : firstUpdate.thenCompose(done ->
-                        done.then(any -> update(call.withRequestId(""), fields.subList(1, fields.size()), settings)));
+        Replies.send(to, incoming -> {
+            Settings settings = request.getSettings();
+            List<String> fields = UpdateMasks.changedFields(
+                    List.of(KEEP_NAMES_DAYS_FIELD, RETENTION_DAYS_FIELD), request.getUpdateMask(), settings);
+            Call call = incoming.call("");
+            // Each field has its own command. Only the first carries the request id; the rest are idempotent.
+            for (String field : fields) {
+                if (field.equals(RETENTION_DAYS_FIELD)) {
+                    services.retention().setHistoryDays(call, settings.getRetentionDays());
+                } else {
+                    services.retention().setNameRetentionDays(call, settings.getKeepNamesDays());
+                }
+                call = call.withRequestId("");
+            }
+            return toSettingsMessage(services.retention().getAll(incoming.read()));
+        });
     }
 
     private static Settings toSettingsMessage(Retention retention) {
@@ -191,20 +178,22 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
 
     @Override
     public void rebuildProjection(RebuildProjectionRequest request, StreamObserver<Empty> to) {
-        Replies.send(
-                to, incoming -> services.projections().rebuild(request.getAdopt()), done -> Empty.getDefaultInstance());
+        Replies.send(to, incoming -> {
+            services.projections().rebuild(request.getAdopt());
+            return Empty.getDefaultInstance();
+        });
     }
 
     @Override
     public void verifyProjection(VerifyProjectionRequest request, StreamObserver<VerifyProjectionResponse> to) {
-        Replies.send(
-                to,
-                incoming -> services.projections().verify(request.getWholeHistory()),
-                report -> VerifyProjectionResponse.newBuilder()
-                        .setIndex(report.index())
-                        .setRows(report.rows())
-                        .addAllDifferences(report.differences())
-                        .setMore(report.omittedDifferenceCount())
-                        .build());
+        Replies.send(to, incoming -> {
+            var report = services.projections().verify(request.getWholeHistory());
+            return VerifyProjectionResponse.newBuilder()
+                    .setIndex(report.index())
+                    .setRows(report.rows())
+                    .addAllDifferences(report.differences())
+                    .setMore(report.omittedDifferenceCount())
+                    .build();
+        });
     }
 }

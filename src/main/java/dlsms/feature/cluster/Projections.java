@@ -8,16 +8,13 @@ import dlsms.integration.projection.Projection;
 import dlsms.integration.projection.ProjectionStatus;
 import dlsms.integration.projection.VerificationReport;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,10 +49,10 @@ public final class Projections {
      *
      * @param adoptForeignRows whether to rebuild even if the database holds another cluster's rows
      */
-    public CompletableFuture<Result<Inputs.Success>> rebuild(boolean adoptForeignRows) {
-        return withProjection(database -> {
+    public void rebuild(boolean adoptForeignRows) {
+        withProjection(database -> {
             database.rebuild(adoptForeignRows);
-            return new Inputs.Success();
+            return database;
         });
     }
 
@@ -65,11 +62,11 @@ public final class Projections {
     }
 
     /** Returns the audit log entries that match the query. */
-    public CompletableFuture<Result<List<AuditEntry>>> audit(AuditQuery query) {
+    public List<AuditEntry> audit(AuditQuery query) {
         return withProjection(database -> database.searchAudit(query));
     }
 
-    public CompletableFuture<Result<PersonalAuditRow.Rows>> auditOf(UserId user, int rowsMax) {
+    public PersonalAuditRow.Rows auditOf(UserId user, int rowsMax) {
         return withProjection(database -> database.findAuditRowsOfUser(user, rowsMax));
     }
 
@@ -79,30 +76,28 @@ public final class Projections {
      *
      * @param wholeHistory whether to check the whole audit log for tampering, rather than only its newest rows
      */
-    public CompletableFuture<Result<VerificationReport>> verify(boolean wholeHistory) {
+    public VerificationReport verify(boolean wholeHistory) {
         if (!verificationPermits.tryAcquire()) {
-            return CompletableFuture.completedFuture(Result.failed(new Failure.Busy("verificationsMax")));
+            throw new FailureException(new Failure.Busy("verificationsMax"));
         }
-        return withProjection(database -> database.verify(CATCH_UP_TIMEOUT, wholeHistory))
-                .whenComplete((result, error) -> verificationPermits.release());
-    }
-
-    private <R> CompletableFuture<Result<R>> withProjection(Function<Projection, R> work) {
-        return projection
-                .map(Result::ok)
-                .orElseGet(() -> Result.failed(new Failure.NotNow("this node was started without --postgres")))
-                .then(database -> gateway.runAsync(() -> runCatchingErrors(() -> work.apply(database))));
+        try {
+            return withProjection(database -> database.verify(CATCH_UP_TIMEOUT, wholeHistory));
+        } finally {
+            verificationPermits.release();
+        }
     }
 
     // Runs the work, and reports a PostgreSQL error as a temporary failure rather than as a fault of the node.
-    private <R> Result<R> runCatchingErrors(Supplier<R> work) {
+    private <R> R withProjection(Function<Projection, R> work) {
+        Projection database = projection.orElseThrow(
+                () -> new FailureException(new Failure.NotNow("this node was started without --postgres")));
         try {
-            return new Result.Ok<>(work.get(), gateway.appliedIndex());
+            return work.apply(database);
         } catch (IllegalStateException | IllegalArgumentException e) {
-            return Result.failed(new Failure.NotNow(e.getMessage()));
+            throw new FailureException(new Failure.NotNow(e.getMessage()));
         } catch (RuntimeException e) {
             LOG.warn("event=projection-call-failed {}", Projection.describe(e));
-            return Result.failed(new Failure.NotNow("PostgreSQL: " + Projection.describe(e)));
+            throw new FailureException(new Failure.NotNow("PostgreSQL: " + Projection.describe(e)));
         }
     }
 }

@@ -9,9 +9,7 @@ import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Reads and sets how long the cluster keeps history and names. Thread-safe. */
 public final class RetentionSettings {
@@ -26,22 +24,19 @@ public final class RetentionSettings {
     }
 
     /** Returns the retention period in days, or 0 if history is kept for ever. */
-    public CompletableFuture<Result<Integer>> historyDays(Call call) {
+    public int historyDays(Call call) {
         return gateway.read(call, state -> state.retention().days());
     }
 
     /** @param days 1 to {@link #DAYS_MAX}, or 0 to keep history for ever */
-    public CompletableFuture<Result<Integer>> setHistoryDays(Call call, int days) {
-        return Inputs.check(validateDays("days", days))
-                .then(valid -> gateway.propose(
-                        call,
-                        new LibraryCommand.SetRetention(days),
-                        Outcome.RetentionSet.class,
-                        Outcome.RetentionSet::days));
+    public int setHistoryDays(Call call, int days) {
+        Inputs.check(validateDays("days", days));
+        return gateway.propose(call, new LibraryCommand.SetRetention(days), Outcome.RetentionSet.class)
+                .days();
     }
 
     /** Returns the retention periods of both history and names. */
-    public CompletableFuture<Result<Retention>> getAll(Call call) {
+    public Retention getAll(Call call) {
         return gateway.read(call, LibraryState::retention);
     }
 
@@ -50,13 +45,10 @@ public final class RetentionSettings {
      *
      * @param days 1 to {@link #DAYS_MAX}, or 0 to keep them for ever
      */
-    public CompletableFuture<Result<Integer>> setNameRetentionDays(Call call, int days) {
-        return Inputs.check(validateDays("keep_names_days", days))
-                .then(valid -> gateway.propose(
-                        call,
-                        new NameRetentionCommand.KeepNames(days),
-                        Outcome.RetentionSet.class,
-                        Outcome.RetentionSet::days));
+    public int setNameRetentionDays(Call call, int days) {
+        Inputs.check(validateDays("keep_names_days", days));
+        return gateway.propose(call, new NameRetentionCommand.KeepNames(days), Outcome.RetentionSet.class)
+                .days();
     }
 
     private static Optional<Failure> validateDays(String field, int days) {

@@ -1,14 +1,12 @@
 package dlsms.feature.cluster;
 
-import dlsms.core.model.Outcome;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Resets the state's time after a wrong clock has moved it into the future. Otherwise the state's time would stand
@@ -26,19 +24,13 @@ public final class StateTime {
     public record ResetResult(Instant now, Duration ahead) {}
 
     /** Sets the state's time back to the time on which a majority of the clocks agree. */
-    public CompletableFuture<Result<ResetResult>> setBack(Call call) {
-        return gateway.read(call, state -> gateway.aheadMillis())
-                .thenCompose(result -> result.then(ahead -> {
-                    if (!gateway.node().view().clock().agreed().equals("yes")) {
-                        return CompletableFuture.completedFuture(
-                                Result.failed(new Failure.NotNow("no majority of the nodes' clocks agrees on a time")));
-                    }
-                    Instant now = gateway.node().clock().instant();
-                    return gateway.propose(
-                            call,
-                            new LibraryCommand.SetTimeBack(now),
-                            Outcome.Done.class,
-                            done -> new ResetResult(now, Duration.ofMillis(ahead)));
-                }));
+    public ResetResult setBack(Call call) {
+        long aheadMillis = gateway.read(call, _ -> gateway.aheadMillis());
+        if (!gateway.node().view().clock().agreed().equals("yes")) {
+            throw new FailureException(new Failure.NotNow("no majority of the nodes' clocks agrees on a time"));
+        }
+        Instant now = gateway.node().clock().instant();
+        gateway.propose(call, new LibraryCommand.SetTimeBack(now));
+        return new ResetResult(now, Duration.ofMillis(aheadMillis));
     }
 }

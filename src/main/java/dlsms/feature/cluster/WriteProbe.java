@@ -6,12 +6,11 @@ import dlsms.core.model.value.TextRule;
 import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Problem;
-import dlsms.service.Result;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** The operator's probe: sends a string through the whole write path without changing any record. Thread-safe. */
 public final class WriteProbe {
@@ -40,32 +39,27 @@ public final class WriteProbe {
     public record ProbeResult(String result, String leader, Optional<Problem> problem) {}
 
     /** Writes the text to the log. An unavailable leader is reported in the answer, not as a failure. */
-    public CompletableFuture<Result<ProbeResult>> probe(Call call, String text, String sourceId) {
-        return submit(call, text, sourceId).thenApply(this::toProbeResult);
+    public ProbeResult probe(Call call, String text, String sourceId) {
+        try {
+            CommittedProbe probe = submit(call, text, sourceId);
+            return new ProbeResult(describe(probe), probe.leader(), Optional.empty());
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Unavailable why) {
+                return failedProbe(why, why.reason() != Failure.Reason.NO_LEADER);
+            }
+            if (e.failure() instanceof Failure.NoMajority why) {
+                return failedProbe(why, why.maybeDone());
+            }
+            throw e;
+        }
     }
 
-    public CompletableFuture<Result<CommittedProbe>> submit(Call call, String text, String sourceId) {
+    public CommittedProbe submit(Call call, String text, String sourceId) {
         String operation = text.isEmpty() ? DEFAULT_OPERATION : text;
-        return Inputs.check(Inputs.text(TextRule.OPERATION, operation), Inputs.text(TextRule.SOURCE_ID, sourceId))
-                .then(valid -> gateway.propose(
-                        call, new LibraryCommand.Operation(operation, sourceId), this::toCommittedProbe));
-    }
-
-    private CommittedProbe toCommittedProbe(CommandAnswer answer) {
-        String text = ((Outcome.Executed) answer.outcome()).text();
-        return new CommittedProbe(text, answer.index(), answer.term(), leader());
-    }
-
-    private Result<ProbeResult> toProbeResult(Result<CommittedProbe> result) {
-        return switch (result) {
-            case Result.Ok<CommittedProbe>(var probe, var basis) ->
-                new Result.Ok<>(new ProbeResult(describe(probe), probe.leader(), Optional.empty()), basis);
-            case Result.Failed<CommittedProbe>(Failure.Unavailable why, var basis) ->
-                new Result.Ok<>(failedProbe(why, why.reason() != Failure.Reason.NO_LEADER), basis);
-            case Result.Failed<CommittedProbe>(Failure.NoMajority why, var basis) ->
-                new Result.Ok<>(failedProbe(why, why.maybeDone()), basis);
-            case Result.Failed<CommittedProbe>(Failure failure, var basis) -> new Result.Failed<>(failure, basis);
-        };
+        Inputs.check(Inputs.text(TextRule.OPERATION, operation), Inputs.text(TextRule.SOURCE_ID, sourceId));
+        CommandAnswer answer = gateway.propose(call, new LibraryCommand.Operation(operation, sourceId));
+        String executed = ((Outcome.Executed) answer.outcome()).text();
+        return new CommittedProbe(executed, answer.index(), answer.term(), leader());
     }
 
     private static String describe(CommittedProbe probe) {

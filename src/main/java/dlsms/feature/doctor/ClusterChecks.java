@@ -7,8 +7,8 @@ import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MachineAccountIds;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import dlsms.service.Voters;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,31 +56,32 @@ final class ClusterChecks {
 
     private static List<Finding> checkKeys(Gateway gateway) {
         Instant now = gateway.now();
-        Result<List<User>> read = gateway.read(
-                        Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
-                        state -> state.users().stream()
-                                .filter(user -> MachineAccountIds.isProgram(user.studentId()))
-                                .toList())
-                .join();
-        if (!(read instanceof Result.Ok<List<User>>(List<User> programs, var _))) {
+        try {
+            List<User> programs = gateway.read(
+                    Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
+                    state -> state.users().stream()
+                            .filter(user -> MachineAccountIds.isProgram(user.studentId()))
+                            .toList());
+            return KeyFindings.of(programs, gateway.machine().userAccess()::rightsOfKeyOwner, now);
+        } catch (FailureException _) {
             return List.of(
                     CheckTopic.KEYS.warning("The node is too busy to read the keys. Try again.", Remedy.REDUCE_LOAD));
         }
-        return KeyFindings.of(programs, gateway.machine().userAccess()::rightsOfKeyOwner, now);
     }
 
     private static List<Finding> checkMessages(Gateway gateway) {
         record MessagesAndWebhooks(List<QueuedMessage> messages, List<Webhook> webhooks) {}
-        Result<MessagesAndWebhooks> read = gateway.read(
-                        Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
-                        state -> new MessagesAndWebhooks(
-                                List.copyOf(state.messages().all()),
-                                state.messages().webhooks()))
-                .join();
-        return read instanceof Result.Ok<MessagesAndWebhooks>(MessagesAndWebhooks queue, var _)
-                ? messages(queue.messages(), queue.webhooks())
-                : List.of(CheckTopic.MESSAGES.warning(
-                        "The node is too busy to read the queue. Try again.", Remedy.REDUCE_LOAD));
+        try {
+            MessagesAndWebhooks queue = gateway.read(
+                    Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
+                    state -> new MessagesAndWebhooks(
+                            List.copyOf(state.messages().all()),
+                            state.messages().webhooks()));
+            return messages(queue.messages(), queue.webhooks());
+        } catch (FailureException _) {
+            return List.of(CheckTopic.MESSAGES.warning(
+                    "The node is too busy to read the queue. Try again.", Remedy.REDUCE_LOAD));
+        }
     }
 
     /**

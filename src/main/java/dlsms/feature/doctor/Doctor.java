@@ -1,15 +1,14 @@
 package dlsms.feature.doctor;
 
 import dlsms.engine.node.NodeView;
+import dlsms.service.Blocking;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Collects the health checks of all nodes. Each node runs its own, with its own files and network. Thread-safe. */
@@ -54,43 +53,34 @@ public final class Doctor {
         return DoctorProtos.encodeHealth(history.current());
     }
 
-    CompletableFuture<Result<Diagnosis>> latestDiagnosis() {
-        return CompletableFuture.completedFuture(Result.ok(history.current().diagnosis()));
+    Diagnosis latestDiagnosis() {
+        return history.current().diagnosis();
     }
 
     /** Diagnoses the cluster for a caller. The result also replaces the one that staff see on their pages. */
-    CompletableFuture<Result<Diagnosis>> diagnose() {
-        Supplier<Diagnosis> pendingResults = startChecks();
-        return gateway.runAsync(() -> {
-            Diagnosis diagnosis = pendingResults.get();
-            history.recordDiagnosis(diagnosis, Instant.now());
-            return Result.ok(diagnosis);
-        });
+    Diagnosis diagnose() {
+        Diagnosis diagnosis = checkAllNodes();
+        history.recordDiagnosis(diagnosis, Instant.now());
+        return diagnosis;
     }
 
-    /**
-     * Starts the checks of all nodes. The returned supplier blocks until the checks have finished, and returns the
-     * diagnosis.
-     */
-    Supplier<Diagnosis> startChecks() {
+    /** Runs the checks of all nodes in parallel, and waits for them. */
+    Diagnosis checkAllNodes() {
         NodeView view = gateway.node().view();
         var pendingResults = new TreeMap<String, CompletableFuture<List<Finding>>>();
         pendingResults.put(view.self(), runChecks(nodeChecks));
         view.members().members().forEach(member -> pendingResults.computeIfAbsent(member.id(), this::diagnosePeer));
-        return () -> {
-            List<Finding> clusterFindings =
-                    new ArrayList<>(runChecks(clusterChecks).join());
-            var byNode = new TreeMap<String, List<Finding>>();
-            pendingResults.forEach((node, findings) -> byNode.put(node, findings.join()));
-            LostData.find(view.members().members(), byNode).ifPresent(cause -> {
-                clusterFindings.remove(ClusterChecks.NO_LEADER);
-                clusterFindings.addFirst(cause);
-            });
-            return Diagnosis.of(clusterFindings, byNode);
-        };
+        List<Finding> clusterFindings = new ArrayList<>(Blocking.await(runChecks(clusterChecks)));
+        var byNode = new TreeMap<String, List<Finding>>();
+        pendingResults.forEach((node, findings) -> byNode.put(node, Blocking.await(findings)));
+        LostData.find(view.members().members(), byNode).ifPresent(cause -> {
+            clusterFindings.remove(ClusterChecks.NO_LEADER);
+            clusterFindings.addFirst(cause);
+        });
+        return Diagnosis.of(clusterFindings, byNode);
     }
 
-    /** Runs this node's checks for a peer. */
+    /** Runs this node's checks for a peer. Doesn't wait, because the peer port calls it. */
     public CompletableFuture<byte[]> encodedNodeFindings() {
         return runChecks(nodeChecks).thenApply(DoctorProtos::encode);
     }

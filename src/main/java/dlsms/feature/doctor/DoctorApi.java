@@ -18,7 +18,7 @@ public final class DoctorApi extends DoctorServiceGrpc.DoctorServiceImplBase {
     public void getDiagnosis(GetDiagnosisRequest request, StreamObserver<dlsms.wire.v1.Diagnosis> to) {
         Replies.send(
                 to,
-                incoming -> request.getLatest() ? doctor.latestDiagnosis() : doctor.diagnose(),
-                DoctorProtos::toDiagnosisMessage);
+                _ -> DoctorProtos.toDiagnosisMessage(
+                        request.getLatest() ? doctor.latestDiagnosis() : doctor.diagnose()));
     }
 }

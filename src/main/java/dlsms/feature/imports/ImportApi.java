@@ -10,11 +10,10 @@ import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.imports.table.Upload;
 import dlsms.feature.settings.RecipientProtos;
 import dlsms.integration.sheet.Mapping;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Inputs;
 import dlsms.service.Problem;
-import dlsms.service.Result;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.ExportRequest;
 import dlsms.wire.v1.GetImportRequest;
@@ -33,7 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 
 /** Implements the gRPC service dlsms.v1.ImportService. */
@@ -109,8 +108,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         sendFile(
                 request,
                 to,
-                (call, asExcel) -> ReservationExport.Days.of(request.getFirstDay(), request.getLastDay())
-                        .then(days -> exports.reservations(call, days, asExcel)));
+                (call, asExcel) -> exports.reservations(
+                        call, ReservationExport.Days.of(request.getFirstDay(), request.getLastDay()), asExcel));
     }
 
     @Override
@@ -120,18 +119,17 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     @Override
     public void getImport(GetImportRequest request, StreamObserver<Import> to) {
-        Replies.send(
-                to,
-                incoming -> CompletableFuture.completedFuture(queue.progress(incoming.read(), request.getImportId())),
-                ImportApi::toProgressMessage);
+        Replies.send(to, incoming -> toProgressMessage(queue.progress(incoming.read(), request.getImportId())));
     }
 
     @Override
     public void listImportCodes(GetImportRequest request, StreamObserver<ImportCodeList> to) {
         Replies.sendList(
                 to,
-                incoming -> incoming.requireRecentSignIn()
-                        .then(recent -> imports.codes(incoming.read(), request.getImportId())),
+                incoming -> {
+                    incoming.requireRecentSignIn();
+                    return imports.codes(incoming.read(), request.getImportId());
+                },
                 codes -> ImportCodeList.newBuilder()
                         .addAllNewAccounts(toNewAccounts(codes))
                         .build());
@@ -167,28 +165,27 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     }
 
     private void importTable(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
-        Replies.send(
-                to,
-                incoming -> (kind == Imports.Kind.PEOPLE && !request.getValidateOnly()
-                                ? incoming.requireRecentSignIn()
-                                : Inputs.check())
-                        .then(recent ->
-                                imports.importFile(incoming.call(""), kind, toUpload(request), toOptions(request))),
-                this::toReportMessage);
+        ImportOptions options = toOptions(request);
+        // The use case lives as long as the import, and must not keep the file in memory once the job has read it.
+        var upload = new AtomicReference<>(toUpload(request));
+        Replies.send(to, incoming -> {
+            if (kind == Imports.Kind.PEOPLE && !options.validateOnly()) {
+                incoming.requireRecentSignIn();
+            }
+            var report = imports.importFile(incoming.call(""), kind, upload.getAndSet(null), options);
+            return Blocking.compute(() -> toReportMessage(report));
+        });
     }
 
     private void sendFile(
-            ExportRequest request,
-            StreamObserver<HttpBody> to,
-            BiFunction<Call, Boolean, CompletableFuture<Result<byte[]>>> export) {
+            ExportRequest request, StreamObserver<HttpBody> to, BiFunction<Call, Boolean, byte[]> export) {
         boolean asExcel = request.getFormat() != ExportRequest.Format.CSV;
-        Replies.send(
-                to,
-                incoming -> {
-                    Call call = incoming.read();
-                    return export.apply(call, asExcel).thenApply(file -> queue.reserveMemoryDuringCall(call, file));
-                },
-                file -> file(file, asExcel));
+        Replies.send(to, incoming -> {
+            Call call = incoming.read();
+            byte[] file = export.apply(call, asExcel);
+            queue.reserveMemoryDuringCall(call, file);
+            return file(file, asExcel);
+        });
     }
 
     /** Wraps a spreadsheet file in an HTTP body with the matching content type. The array must not change any more. */

@@ -1,5 +1,6 @@
 package dlsms.feature.imports;
 
+import dlsms.core.model.User;
 import dlsms.feature.imports.hours.HoursImports;
 import dlsms.feature.imports.loans.LoanImports;
 import dlsms.feature.imports.people.PeopleTable;
@@ -17,13 +18,12 @@ import dlsms.feature.imports.table.Upload;
 import dlsms.integration.auth.StrictMode;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Imports spreadsheets of all kinds. Thread-safe. */
 public final class Imports {
@@ -64,19 +64,13 @@ public final class Imports {
     }
 
     /** Imports the file. Any error prevents the whole import, unless the rows with errors can be skipped. */
-    public CompletableFuture<Result<ImportReport>> importFile(
-            Call call, Kind kind, Upload upload, ImportOptions options) {
-        return queue.submit(
-                        call,
-                        kind.name(),
-                        upload,
-                        options,
-                        job -> new TableImport(job, tableFor(kind, job), options).run())
-                .thenCompose(result -> kind == Kind.PEOPLE && result.basis().replayed()
-                        ? result.thenRead(report -> codes(call, call.requestId())
-                                .thenApply(
-                                        codes -> codes.map(found -> report.done() ? report.asImported(found) : report)))
-                        : CompletableFuture.completedFuture(result));
+    public ImportReport importFile(Call call, Kind kind, Upload upload, ImportOptions options) {
+        ImportReport report = queue.submit(
+                call, kind.name(), upload, options, job -> new TableImport(job, tableFor(kind, job), options).run());
+        // The queue doesn't keep the one-time codes.
+        return kind == Kind.PEOPLE && call.basis().isReplayed() && report.done()
+                ? report.asImported(codes(call, call.requestId()))
+                : report;
     }
 
     /**
@@ -96,9 +90,8 @@ public final class Imports {
     /**
      * Returns the unused one-time codes that one of the caller's imports created. The import may have run on any node.
      */
-    public CompletableFuture<Result<List<ImportReport.AccountCode>>> codes(Call call, String importId) {
-        return gateway.read(call, state -> List.copyOf(state.users()))
-                .thenCompose(result -> gateway.runAsync(() -> result.map(
-                        users -> new ImportCodes(gateway, call.actor().user(), importId).codesFor(users.stream()))));
+    public List<ImportReport.AccountCode> codes(Call call, String importId) {
+        List<User> users = gateway.read(call, state -> List.copyOf(state.users()));
+        return Blocking.compute(() -> new ImportCodes(gateway, call.actor().user(), importId).codesFor(users.stream()));
     }
 }

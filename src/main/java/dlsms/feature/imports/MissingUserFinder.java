@@ -12,10 +12,9 @@ import dlsms.feature.imports.table.ValidatedRows;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SkippedRowsFile;
 import dlsms.service.Call;
-import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
+import dlsms.service.Inputs;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** Finds the accounts that are missing from a university's list of people. Thread-safe. */
 public final class MissingUserFinder {
@@ -32,7 +31,7 @@ public final class MissingUserFinder {
      * Returns the accounts that are not in the file and can expire, ordered by number. Accounts whose expiry staff have
      * already scheduled are left out. Changes nothing.
      */
-    public CompletableFuture<Result<List<User>>> find(Call call, Upload upload) {
+    public List<User> find(Call call, Upload upload) {
         return queue.preview(call, upload, MissingUserFinder::find);
     }
 
@@ -65,7 +64,7 @@ public final class MissingUserFinder {
                 .toList();
     }
 
-    private static ImportJob.Stopped invalidFile(String reason) {
-        return new ImportJob.Stopped(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "file", reason));
+    private static FailureException invalidFile(String reason) {
+        return Inputs.badValue("file", reason);
     }
 }

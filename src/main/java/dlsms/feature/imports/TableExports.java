@@ -14,14 +14,13 @@ import dlsms.feature.imports.seats.SeatTable;
 import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.imports.table.RecordTable;
 import dlsms.integration.sheet.SheetWriter;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.CallTimeouts;
 import dlsms.service.Exports;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,39 +28,40 @@ import java.util.stream.Stream;
 /** Exports records as spreadsheets that can be imported again: as an Excel workbook, or else as CSV. Thread-safe. */
 public record TableExports(Gateway gateway, ImportQueue queue) {
 
-    public CompletableFuture<Result<byte[]>> people(Call call, boolean asExcel) {
-        return export(call, state -> rowsOf(new PeopleTable(), state), asExcel)
-                .thenCompose(file -> Exports.audit(gateway, call, Optional.empty(), file));
+    public byte[] people(Call call, boolean asExcel) {
+        byte[] file = export(call, state -> rowsOf(new PeopleTable(), state), asExcel);
+        Exports.audit(gateway, call, Optional.empty());
+        return file;
     }
 
-    public CompletableFuture<Result<byte[]>> seats(Call call, boolean asExcel) {
+    public byte[] seats(Call call, boolean asExcel) {
         return export(call, state -> rowsOf(new SeatTable().forLibrary(state), state), asExcel);
     }
 
-    public CompletableFuture<Result<byte[]>> openingHours(Call call, boolean asExcel) {
+    public byte[] openingHours(Call call, boolean asExcel) {
         return export(call, state -> HoursImports.export(state, gateway.now()), asExcel);
     }
 
-    public CompletableFuture<Result<byte[]>> bookingRules(Call call, boolean asExcel) {
+    public byte[] bookingRules(Call call, boolean asExcel) {
         return export(call, RuleImports::export, asExcel);
     }
 
-    public CompletableFuture<Result<byte[]>> loans(Call call, boolean asExcel) {
-        return export(call, state -> LoanImports.export(state, gateway.now()), asExcel)
-                .thenCompose(file -> Exports.audit(gateway, call, "loans", file));
+    public byte[] loans(Call call, boolean asExcel) {
+        byte[] file = export(call, state -> LoanImports.export(state, gateway.now()), asExcel);
+        Exports.audit(gateway, call, "loans");
+        return file;
     }
 
-    public CompletableFuture<Result<byte[]>> reservations(Call call, ReservationExport.Days days, boolean asExcel) {
-        return queue.export(call, job -> new ReservationImports(gateway).export(job, days, asExcel))
-                .thenCompose(file -> Exports.audit(gateway, call.withTimeout(CallTimeouts.MAX), "reservations", file));
+    public byte[] reservations(Call call, ReservationExport.Days days, boolean asExcel) {
+        byte[] file = queue.export(call, job -> new ReservationImports(gateway).export(job, days, asExcel));
+        Exports.audit(gateway, call.withTimeout(CallTimeouts.MAX), "reservations");
+        return file;
     }
 
     /** @param copy copies the records on the main loop's thread, and leaves building the rows to its supplier */
-    private CompletableFuture<Result<byte[]>> export(
-            Call call, Function<LibraryState, Supplier<Iterable<List<String>>>> copy, boolean asExcel) {
-        return gateway.read(call, copy)
-                .thenCompose(result ->
-                        gateway.runAsync(() -> result.map(rows -> SheetWriter.write(rows.get(), asExcel))));
+    private byte[] export(Call call, Function<LibraryState, Supplier<Iterable<List<String>>>> copy, boolean asExcel) {
+        Supplier<Iterable<List<String>>> rows = gateway.read(call, copy);
+        return Blocking.compute(() -> SheetWriter.write(rows.get(), asExcel));
     }
 
     private static <R extends StateRecord> Supplier<Iterable<List<String>>> rowsOf(

@@ -2,11 +2,12 @@ package dlsms.feature.loans;
 
 import dlsms.core.model.command.AllocationCommand;
 import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.settings.ChangePreviewProtos;
-import dlsms.service.Result;
+import dlsms.service.Call;
+import dlsms.service.Inputs;
 import dlsms.service.grpc.CallContext;
-import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.IdentityCache;
 import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
@@ -32,10 +33,8 @@ import dlsms.wire.v1.TakePlaceOutRequest;
 import dlsms.wire.v1.WithdrawRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Implements the gRPC service dlsms.v1.AllocationService. */
@@ -57,23 +56,24 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
     public void createAllocation(CreateAllocationRequest request, StreamObserver<Allocation> to) {
         send(
                 to,
-                incoming -> AllocationTermsProtos.read(request.getTerms(), request.getPlaceIdsList())
-                        .then(terms ->
-                                allocations.announce(incoming.call(""), terms, request.getCancelReservations())));
+                incoming ->
+                        allocations.announce(incoming.call(""), parseTerms(request), request.getCancelReservations()));
     }
 
     @Override
     public void previewAllocation(CreateAllocationRequest request, StreamObserver<ChangePreview> to) {
         Replies.sendSized(
                 to,
-                incoming -> AllocationTermsProtos.read(request.getTerms(), request.getPlaceIdsList())
-                        .then(terms -> allocations.preview(incoming.read(), terms)),
+                incoming -> allocations.preview(incoming.read(), parseTerms(request)),
                 preview -> preview.reservations().size(),
                 preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
-    private static void send(
-            StreamObserver<Allocation> to, Function<CallContext, CompletableFuture<Result<AllocationView>>> useCase) {
+    private static dlsms.core.model.AllocationTerms parseTerms(CreateAllocationRequest request) {
+        return AllocationTermsProtos.read(request.getTerms(), request.getPlaceIdsList());
+    }
+
+    private static void send(StreamObserver<Allocation> to, Function<CallContext, AllocationView> useCase) {
         Replies.sendSized(to, useCase, view -> view.places().size(), AllocationProtos::of);
     }
 
@@ -106,67 +106,63 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
     public void apply(ApplyRequest request, StreamObserver<Application> to) {
         Replies.send(
                 to,
-                incoming -> allocations.apply(
-                        incoming.call(""), request.getAllocationId(), request.getWishesList(), request.getAnyOther()),
-                AllocationProtos::of);
+                incoming -> AllocationProtos.of(allocations.apply(
+                        incoming.call(""), request.getAllocationId(), request.getWishesList(), request.getAnyOther())));
     }
 
     @Override
     public void withdraw(WithdrawRequest request, StreamObserver<Application> to) {
         Replies.send(
                 to,
-                incoming -> allocations.withdraw(incoming.call(""), request.getAllocationId()),
-                AllocationProtos::toWithdrawalResponse);
+                incoming -> AllocationProtos.toWithdrawalResponse(
+                        allocations.withdraw(incoming.call(""), request.getAllocationId())));
     }
 
     @Override
     public void acceptPlace(AcceptPlaceRequest request, StreamObserver<Application> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.resolve(incoming.read(), request.getUser())
-                        .thenCompose(result -> result.map(user -> new AllocationCommand.Accept(
-                                        request.getAllocationId(), user, request.getPlaceId(), request.getKeep()))
-                                .then(command -> allocations.accept(incoming.call(""), command))),
-                AllocationProtos::of);
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            var command = new AllocationCommand.Accept(
+                    request.getAllocationId(), user, request.getPlaceId(), request.getKeep());
+            return AllocationProtos.of(allocations.accept(incoming.call(""), command));
+        });
     }
 
     @Override
     public void listUserApplications(ListUserApplicationsRequest request, StreamObserver<ListApplicationsResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> allocations.listForUser(incoming.read(), user)),
+                incoming -> {
+                    UserId user = accounts.resolve(incoming.read(), request.getUser());
+                    return allocations.listForUser(incoming.read(), user);
+                },
                 all -> AllocationProtos.toListResponse(all).build());
     }
 
     @Override
     public void listApplications(ListApplicationsRequest request, StreamObserver<ListApplicationsResponse> to) {
-        Replies.sendSized(
+        Replies.sendList(
                 to,
-                incoming -> Page.of(
-                                request.getPageSize(),
-                                request.getPageToken(),
-                                LoanApi.PAGE_SIZE_DEFAULT,
-                                LoanApi.PAGE_SIZE_MAX)
-                        .then(page -> toQuery(request, page)
-                                .then(query -> allocations.list(incoming.read(), query))
-                                .thenApply(result -> result.map(applications -> Map.entry(page, applications)))),
-                pageAndItems -> pageAndItems.getValue().size(),
-                pageAndItems -> toResponse(pageAndItems.getKey(), pageAndItems.getValue()));
+                incoming -> allocations.list(incoming.read(), toQuery(request)),
+                applications -> toResponse(parsePage(request), applications));
     }
 
-    private static Result<Allocations.Query> toQuery(ListApplicationsRequest request, Page page) {
-        Result<Optional<dlsms.core.model.Application.Status>> statusFilter = switch (request.getStatus()) {
-            case STATUS_UNSPECIFIED -> Result.ok(Optional.empty());
+    private static Allocations.Query toQuery(ListApplicationsRequest request) {
+        Page page = parsePage(request);
+        Optional<dlsms.core.model.Application.Status> status = switch (request.getStatus()) {
+            case STATUS_UNSPECIFIED -> Optional.empty();
             case WAITING, OFFERED, ACCEPTED, LEFT ->
-                Result.ok(Optional.of(dlsms.core.model.Application.Status.valueOf(
-                        request.getStatus().name())));
+                Optional.of(dlsms.core.model.Application.Status.valueOf(
+                        request.getStatus().name()));
             case APPLIED, LISTED, WITHDRAWN, UNRECOGNIZED ->
-                Convert.badValue("status", "status is WAITING, OFFERED, ACCEPTED or LEFT");
+                throw Inputs.badValue("status", "status is WAITING, OFFERED, ACCEPTED or LEFT");
         };
-        return statusFilter.flatMap(status -> page.afterNumber()
-                .map(after -> new Allocations.Query(
-                        request.getAllocationId(), status, request.getQuery(), after, page.size() + 1)));
+        return new Allocations.Query(
+                request.getAllocationId(), status, request.getQuery(), page.afterNumber(), page.size() + 1);
+    }
+
+    private static Page parsePage(ListApplicationsRequest request) {
+        return Page.of(request.getPageSize(), request.getPageToken(), LoanApi.PAGE_SIZE_DEFAULT, LoanApi.PAGE_SIZE_MAX);
     }
 
     private static ListApplicationsResponse toResponse(Page page, List<ApplicationView> applications) {
@@ -180,15 +176,14 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
     public void enterNumber(EnterNumberRequest request, StreamObserver<NumberEntries> to) {
         Replies.send(
                 to,
-                incoming -> allocations.enterNumber(
-                        incoming.call(""), request.getAllocationId(), request.getNumber(), request.getSubstitute()),
-                AllocationProtos::of);
+                incoming -> AllocationProtos.of(allocations.enterNumber(
+                        incoming.call(""), request.getAllocationId(), request.getNumber(), request.getSubstitute())));
     }
 
     @Override
     public void getNumberEntries(GetAllocationRequest request, StreamObserver<NumberEntries> to) {
         Replies.send(
-                to, incoming -> allocations.entries(incoming.read(), request.getAllocationId()), AllocationProtos::of);
+                to, incoming -> AllocationProtos.of(allocations.entries(incoming.read(), request.getAllocationId())));
     }
 
     @Override
@@ -204,13 +199,10 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
 
     @Override
     public void removeTicket(RemoveTicketRequest request, StreamObserver<Application> to) {
-        Replies.send(
-                to,
-                incoming -> allocations.removeTicket(
-                        incoming.call("").withReason(request.getReason()),
-                        request.getAllocationId(),
-                        request.getTicket()),
-                AllocationProtos::of);
+        Replies.send(to, incoming -> {
+            Call call = incoming.call("").withReason(request.getReason());
+            return AllocationProtos.of(allocations.removeTicket(call, request.getAllocationId(), request.getTicket()));
+        });
     }
 
     @Override

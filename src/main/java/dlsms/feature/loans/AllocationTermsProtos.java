@@ -4,10 +4,11 @@ import dlsms.core.lot.PublicNumber;
 import dlsms.core.model.AllocationTerms.Applicants;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.value.TypedText;
-import dlsms.service.Result;
+import dlsms.service.Inputs;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.AllocationTerms;
 import dlsms.wire.v1.NumberSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,39 +50,29 @@ final class AllocationTermsProtos {
                 .build();
     }
 
-    static Result<dlsms.core.model.AllocationTerms> read(AllocationTerms message, List<Integer> places) {
-        return LoanProtos.parseDays(message.getFirstDay(), message.getLastDay())
-                .flatMap(
-                        days -> readApplicants(message).flatMap(applicants -> read(message, places, days, applicants)));
+    static dlsms.core.model.AllocationTerms read(AllocationTerms message, List<Integer> places) {
+        RuleTerms.Days days = LoanProtos.parseDays(message.getFirstDay(), message.getLastDay());
+        Applicants applicants = readApplicants(message);
+        return new dlsms.core.model.AllocationTerms(
+                message.getTitle().strip(),
+                message.getNote().replace("\r\n", "\n").strip(),
+                message.getBranch(),
+                places,
+                days,
+                Convert.instant("apply_until_time", message.getApplyUntilTime()),
+                applicants,
+                read("number", message.getNumber()),
+                read("substitute", message.getSubstitute()),
+                message.getAnswerHours() == 0 ? ANSWER_HOURS_DEFAULT : message.getAnswerHours(),
+                message.getExtensionDays());
     }
 
-    private static Result<dlsms.core.model.AllocationTerms> read(
-            AllocationTerms message, List<Integer> places, RuleTerms.Days days, Applicants applicants) {
-        String note = message.getNote().replace("\r\n", "\n").strip();
-        int answerHours = message.getAnswerHours() == 0 ? ANSWER_HOURS_DEFAULT : message.getAnswerHours();
-        return Convert.instant("apply_until_time", message.getApplyUntilTime())
-                .flatMap(deadline -> read("number", message.getNumber())
-                        .flatMap(number -> read("substitute", message.getSubstitute())
-                                .map(fallbackNumber -> new dlsms.core.model.AllocationTerms(
-                                        message.getTitle().strip(),
-                                        note,
-                                        message.getBranch(),
-                                        places,
-                                        days,
-                                        deadline,
-                                        applicants,
-                                        number,
-                                        fallbackNumber,
-                                        answerHours,
-                                        message.getExtensionDays()))));
-    }
-
-    private static Result<Applicants> readApplicants(AllocationTerms message) {
+    private static Applicants readApplicants(AllocationTerms message) {
         var weights = new TreeMap<String, Integer>();
         var seenGroups = new TreeSet<String>();
         for (AllocationTerms.Weight weight : message.getWeightsList()) {
             if (!seenGroups.add(TypedText.comparisonKey(weight.getGroup()))) {
-                return Convert.badValue("weights", "weights names a group twice");
+                throw Inputs.badValue("weights", "weights names a group twice");
             }
             weights.put(TypedText.clean(weight.getGroup()), weight.getWeight());
         }
@@ -89,12 +80,11 @@ final class AllocationTermsProtos {
                 .map(TypedText::clean)
                 .distinct()
                 .toList();
-        return Result.ok(new Applicants(groups, message.getUnconfirmedAccounts(), weights));
+        return new Applicants(groups, message.getUnconfirmedAccounts(), weights);
     }
 
-    private static Result<PublicNumber> read(String field, NumberSource source) {
-        return Convert.instant(field + ".time", source.getTime())
-                .map(time -> new PublicNumber(
-                        source.getName().strip(), source.getUrl().strip(), time, source.getCount()));
+    private static PublicNumber read(String field, NumberSource source) {
+        Instant time = Convert.instant(field + ".time", source.getTime());
+        return new PublicNumber(source.getName().strip(), source.getUrl().strip(), time, source.getCount());
     }
 }

@@ -14,16 +14,14 @@ import dlsms.core.model.value.TypedText;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.settings.ChangePreview;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,45 +64,38 @@ public final class Allocations {
     /** @param number the entered number; empty unless the caller made the entry */
     public record EnteredNumber(String name, Instant time, String number) {}
 
-    public CompletableFuture<Result<AllocationView>> announce(
-            Call call, AllocationTerms terms, boolean cancelReservations) {
-        return resolve(call, terms)
-                .thenCompose(result -> result.then(resolved ->
-                        changeAllocation(call, new AllocationCommand.Announce(resolved, cancelReservations))));
+    public AllocationView announce(Call call, AllocationTerms terms, boolean cancelReservations) {
+        return changeAllocation(call, new AllocationCommand.Announce(resolve(call, terms), cancelReservations));
     }
 
     /** Previews the effect of {@link #announce} on reservations. */
-    CompletableFuture<Result<ChangePreview>> preview(Call call, AllocationTerms terms) {
-        return resolve(call, terms)
-                .thenCompose(result -> result.then(
-                        resolved -> ChangePreview.of(gateway, call, new AllocationCommand.Announce(resolved, true))));
+    ChangePreview preview(Call call, AllocationTerms terms) {
+        return ChangePreview.of(gateway, call, new AllocationCommand.Announce(resolve(call, terms), true));
     }
 
     /** Validates the terms, and returns them with the stored spelling of their branch. */
-    private CompletableFuture<Result<AllocationTerms>> resolve(Call call, AllocationTerms terms) {
-        return LoanInputs.validate(terms)
-                .then(valid -> gateway.read(call, state -> state.places().findBranch(terms.branch())))
-                .thenApply(read -> read.flatMap(branch -> Result.of(branch, Refusal.BRANCH_UNKNOWN))
-                        .map(terms::withBranch));
+    private AllocationTerms resolve(Call call, AllocationTerms terms) {
+        LoanInputs.validate(terms);
+        String branch = gateway.read(call, state -> state.places().findBranch(terms.branch()))
+                .orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
+        return terms.withBranch(branch);
     }
 
-    public CompletableFuture<Result<AllocationView>> setPlaceExcluded(
-            Call call, int allocation, int place, boolean isExcluded) {
+    public AllocationView setPlaceExcluded(Call call, int allocation, int place, boolean isExcluded) {
         return changeAllocation(call, new AllocationCommand.TakeOut(allocation, place, isExcluded));
     }
 
-    public CompletableFuture<Result<AllocationView>> cancel(Call call, int allocation) {
+    public AllocationView cancel(Call call, int allocation) {
         return changeAllocation(call, new AllocationCommand.CancelAllocation(allocation));
     }
 
-    private CompletableFuture<Result<AllocationView>> changeAllocation(Call call, AllocationCommand command) {
-        return gateway.change(call, command, Allocation.class)
-                .thenCompose(writeResult -> gateway.readAfterWrite(
-                        call, writeResult, (state, changed) -> AllocationView.of(state, changed, gateway.now(), true)));
+    private AllocationView changeAllocation(Call call, AllocationCommand command) {
+        Allocation changed = gateway.change(call, command, Allocation.class);
+        return gateway.read(call.withLocalRead(), state -> AllocationView.of(state, changed, gateway.now(), true));
     }
 
     /** Lists the allocations that are not archived, newest first. */
-    public CompletableFuture<Result<List<AllocationView>>> list(Call call) {
+    public List<AllocationView> list(Call call) {
         Instant now = gateway.now();
         return gateway.read(
                 call,
@@ -115,71 +106,61 @@ public final class Allocations {
                         .reversed());
     }
 
-    public CompletableFuture<Result<AllocationView>> get(Call call, int allocation) {
-        return read(call, allocation, (state, found) -> AllocationView.of(state, found, gateway.now(), true));
+    public AllocationView get(Call call, int allocation) {
+        return gateway.read(call, state -> AllocationView.of(state, find(state, allocation), gateway.now(), true));
     }
 
     /** Returns the public record of a draw. The same instance is returned until the allocation changes. */
-    public CompletableFuture<Result<DrawRecords.Draw>> draw(Call call, int allocation) {
-        return read(call, allocation, (state, found) -> draws.getOrBuild(state, found, gateway.now()));
+    public DrawRecords.Draw draw(Call call, int allocation) {
+        return gateway.read(call, state -> draws.getOrBuild(state, find(state, allocation), gateway.now()));
     }
 
-    private <R> CompletableFuture<Result<R>> read(
-            Call call, int allocation, BiFunction<LibraryState, Allocation, R> query) {
-        return gateway.read(call, state -> state.loans().allocation(allocation).map(found -> query.apply(state, found)))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ALLOCATION_UNKNOWN)));
+    private static Allocation find(LibraryState state, int number) {
+        return state.loans().allocation(number).orElseThrow(() -> new FailureException(Refusal.ALLOCATION_UNKNOWN));
     }
 
-    /** Runs a query about an allocation, if the caller has staff rights for the allocation's branch. */
-    private <R> CompletableFuture<Result<R>> readAsStaff(
-            Call call, int allocation, BiFunction<LibraryState, Allocation, R> query) {
-        return read(
-                        call,
-                        allocation,
-                        (state, found) -> Inputs.check(Inputs.checkBranchAccess(
-                                        call, found.terms().branch()))
-                                .map(valid -> query.apply(state, found)))
-                .thenApply(result -> result.flatMap(found -> found));
+    /** Returns an allocation, if the caller has staff rights for its branch. */
+    private static Allocation findAsStaff(Call call, LibraryState state, int number) {
+        Allocation allocation = find(state, number);
+        Inputs.check(Inputs.checkBranchAccess(call, allocation.terms().branch()));
+        return allocation;
     }
 
-    public CompletableFuture<Result<ApplicationView>> apply(
-            Call call, int allocation, List<Integer> preferences, boolean acceptsAnyPlace) {
+    public ApplicationView apply(Call call, int allocation, List<Integer> preferences, boolean acceptsAnyPlace) {
+        LoanInputs.validate(preferences, acceptsAnyPlace);
         byte[] bytes = new byte[Ticket.CODE_BYTES];
         random.nextBytes(bytes);
-        return LoanInputs.validate(preferences, acceptsAnyPlace)
-                .then(valid -> changeApplication(
-                        call,
-                        new AllocationCommand.Apply(allocation, Ticket.code(bytes), preferences, acceptsAnyPlace)));
+        return changeApplication(
+                call, new AllocationCommand.Apply(allocation, Ticket.code(bytes), preferences, acceptsAnyPlace));
     }
 
-    public CompletableFuture<Result<ApplicationView>> withdraw(Call call, int allocation) {
+    public ApplicationView withdraw(Call call, int allocation) {
         return changeApplication(call, new AllocationCommand.Withdraw(allocation));
     }
 
-    public CompletableFuture<Result<ApplicationView>> accept(Call call, AllocationCommand.Accept command) {
+    public ApplicationView accept(Call call, AllocationCommand.Accept command) {
         return changeApplication(call, command);
     }
 
-    public CompletableFuture<Result<ApplicationView>> removeTicket(Call call, int allocation, String code) {
+    public ApplicationView removeTicket(Call call, int allocation, String code) {
         return changeApplication(call, new AllocationCommand.RemoveTicket(allocation, TypedText.comparisonKey(code)));
     }
 
-    private CompletableFuture<Result<ApplicationView>> changeApplication(Call call, AllocationCommand command) {
-        return gateway.change(call, command, Application.class)
-                .thenCompose(writeResult -> gateway.readAfterWrite(
-                        call, writeResult, (state, changed) -> ApplicationView.of(state, changed, gateway.now())));
+    private ApplicationView changeApplication(Call call, AllocationCommand command) {
+        Application changed = gateway.change(call, command, Application.class);
+        return gateway.read(call.withLocalRead(), state -> ApplicationView.of(state, changed, gateway.now()));
     }
 
     /** Lists a user's applications, newest first. Before the draw, only the applicant can see an application. */
-    public CompletableFuture<Result<List<ApplicationView>>> listForUser(Call call, UserId user) {
+    public List<ApplicationView> listForUser(Call call, UserId user) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.checkMayQueryUser(call, user))
-                .then(valid -> gateway.read(
-                        call,
-                        state -> visibleApplications(state, call.actor(), user)
-                                .map(each -> ApplicationView.of(state, each, now))
-                                .toList()
-                                .reversed()));
+        Inputs.check(Inputs.checkMayQueryUser(call, user));
+        return gateway.read(
+                call,
+                state -> visibleApplications(state, call.actor(), user)
+                        .map(each -> ApplicationView.of(state, each, now))
+                        .toList()
+                        .reversed());
     }
 
     /** Returns the applications of a user that the reader may see. */
@@ -195,13 +176,14 @@ public final class Allocations {
     }
 
     /** Lists applications in the order of the draw. */
-    public CompletableFuture<Result<List<ApplicationView>>> list(Call call, Query query) {
-        return readAsStaff(
-                        call,
-                        query.allocation(),
-                        (state, found) ->
-                                Optional.of(found).filter(Allocation::isDrawn).map(drawn -> list(state, drawn, query)))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.NOT_DRAWN_YET)));
+    public List<ApplicationView> list(Call call, Query query) {
+        return gateway.read(call, state -> {
+            Allocation allocation = findAsStaff(call, state, query.allocation());
+            if (!allocation.isDrawn()) {
+                throw new FailureException(Refusal.NOT_DRAWN_YET);
+            }
+            return list(state, allocation, query);
+        });
     }
 
     private List<ApplicationView> list(LibraryState state, Allocation allocation, Query query) {
@@ -221,20 +203,18 @@ public final class Allocations {
         return found;
     }
 
-    public CompletableFuture<Result<NumberEntryList>> enterNumber(
-            Call call, int allocation, String numberText, boolean isFallback) {
-        return Inputs.check(Inputs.require(
-                        numberText.length() <= NUMBER_CHARS_MAX,
-                        "number",
-                        "number is longer than " + NUMBER_CHARS_MAX + " characters"))
-                .then(valid -> gateway.change(
-                        call, new AllocationCommand.EnterNumber(allocation, numberText, isFallback), Allocation.class))
-                .thenApply(result -> result.map(Allocations::logNumberEntry))
-                .thenCompose(writeResult ->
-                        gateway.readAfterWrite(call, writeResult, (state, changed) -> entries(call, state, changed)));
+    public NumberEntryList enterNumber(Call call, int allocation, String numberText, boolean isFallback) {
+        Inputs.check(Inputs.require(
+                numberText.length() <= NUMBER_CHARS_MAX,
+                "number",
+                "number is longer than " + NUMBER_CHARS_MAX + " characters"));
+        var command = new AllocationCommand.EnterNumber(allocation, numberText, isFallback);
+        Allocation changed = gateway.change(call, command, Allocation.class);
+        logNumberEntry(changed);
+        return gateway.read(call.withLocalRead(), state -> entries(call, state, changed));
     }
 
-    private static Allocation logNumberEntry(Allocation entered) {
+    private static void logNumberEntry(Allocation entered) {
         DrawProgress draw = entered.draw();
         if (entered.isDrawn()) {
             LOG.info(
@@ -248,11 +228,10 @@ public final class Allocations {
                     entered.number(),
                     draw.entries().size());
         }
-        return entered;
     }
 
-    public CompletableFuture<Result<NumberEntryList>> entries(Call call, int allocation) {
-        return readAsStaff(call, allocation, (state, found) -> entries(call, state, found));
+    public NumberEntryList entries(Call call, int allocation) {
+        return gateway.read(call, state -> entries(call, state, findAsStaff(call, state, allocation)));
     }
 
     private NumberEntryList entries(Call call, LibraryState state, Allocation allocation) {

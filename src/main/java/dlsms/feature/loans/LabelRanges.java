@@ -4,9 +4,8 @@ import dlsms.core.model.LoanLimits;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
-import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -30,32 +29,32 @@ final class LabelRanges {
 
     private LabelRanges() {}
 
-    static Result<List<String>> parse(String input) {
+    static List<String> parse(String input) {
         List<String> labels = new ArrayList<>();
         for (String part : SEPARATOR.split(input)) {
             String item = TypedText.clean(part);
             Matcher range = RANGE.matcher(item);
             if (item.length() <= RANGE_CHARS_MAX && range.matches()) {
                 if (Integer.parseInt(range.group(2)) > Integer.parseInt(range.group(4))) {
-                    return Result.failed(Inputs.invalid("labels", "'" + item + "' runs backwards"));
+                    throw Inputs.badValue("labels", "'" + item + "' runs backwards");
                 }
                 expand(range).limit(LoanLimits.ALLOCATION_PLACES_MAX + 1L).forEach(labels::add);
             } else if (item.length() <= RANGE_CHARS_MAX
                     && MISMATCHED_RANGE.matcher(item).matches()) {
-                return Result.failed(Inputs.invalid(
-                        "labels", "'" + item + "' is no range: its ends must differ only in their numbers"));
+                throw Inputs.badValue(
+                        "labels", "'" + item + "' is no range: its ends must differ only in their numbers");
             } else if (!item.isEmpty()) {
                 labels.add(item);
             }
             if (labels.size() > LoanLimits.ALLOCATION_PLACES_MAX) {
-                return Result.failed(new Failure.Rejected(
-                        Refusal.limitReached("allocationPlacesMax", LoanLimits.ALLOCATION_PLACES_MAX)));
+                throw new FailureException(
+                        Refusal.limitReached("allocationPlacesMax", LoanLimits.ALLOCATION_PLACES_MAX));
             }
         }
-        return Inputs.check(labels.stream()
-                        .flatMap(label -> Inputs.text(TextRule.LABEL, label).stream())
-                        .findFirst())
-                .map(valid -> labels);
+        for (String label : labels) {
+            Inputs.check(Inputs.text(TextRule.LABEL, label));
+        }
+        return labels;
     }
 
     /** Expands a range to its labels, padding the numbers with zeros to the width of the first number. */

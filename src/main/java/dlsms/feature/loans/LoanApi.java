@@ -5,12 +5,12 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.settings.ChangePreviewProtos;
 import dlsms.feature.settings.RecipientProtos;
 import dlsms.service.Call;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
@@ -36,10 +36,8 @@ import dlsms.wire.v1.TakeKeyBackRequest;
 import io.grpc.stub.StreamObserver;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /** Implements the gRPC service dlsms.v1.LoanService. */
 public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
@@ -59,22 +57,23 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
     @Override
     public void addLoanPlaces(AddLoanPlacesRequest request, StreamObserver<AddLoanPlacesResponse> to) {
-        var scope = new Scope(request.getBranch(), request.getArea());
-        List<SeatId> seats = request.getSeatIdsList().stream().map(SeatId::new).toList();
-        Replies.send(
-                to,
-                incoming -> parseKind(request.getKind())
-                        .then(kind -> loans.addPlaces(incoming.call(""), scope, kind, request.getLabels(), seats)),
-                done -> AddLoanPlacesResponse.newBuilder()
-                        .setAdded(done.added())
-                        .setSkipped(done.skipped())
-                        .build());
+        Replies.send(to, incoming -> {
+            var scope = new Scope(request.getBranch(), request.getArea());
+            dlsms.core.model.LoanPlace.Kind kind = parseKind(request.getKind());
+            List<SeatId> seats =
+                    request.getSeatIdsList().stream().map(SeatId::new).toList();
+            Loans.AddResult result = loans.addPlaces(incoming.call(""), scope, kind, request.getLabels(), seats);
+            return AddLoanPlacesResponse.newBuilder()
+                    .setAdded(result.added())
+                    .setSkipped(result.skipped())
+                    .build();
+        });
     }
 
-    private static Result<dlsms.core.model.LoanPlace.Kind> parseKind(LoanPlace.Kind kind) {
+    private static dlsms.core.model.LoanPlace.Kind parseKind(LoanPlace.Kind kind) {
         return switch (kind) {
-            case LOCKER, CARREL, SEAT -> Result.ok(dlsms.core.model.LoanPlace.Kind.valueOf(kind.name()));
-            case KIND_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("kind", "kind is LOCKER, CARREL or SEAT");
+            case LOCKER, CARREL, SEAT -> dlsms.core.model.LoanPlace.Kind.valueOf(kind.name());
+            case KIND_UNSPECIFIED, UNRECOGNIZED -> throw Inputs.badValue("kind", "kind is LOCKER, CARREL or SEAT");
         };
     }
 
@@ -90,29 +89,25 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
     @Override
     public void setOutOfOrder(SetOutOfOrderRequest request, StreamObserver<LoanPlace> to) {
-        Replies.send(
-                to,
-                incoming -> Convert.requireSet(request.hasOutOfOrder(), "out_of_order")
-                        .then(valid -> loans.setOutOfOrder(
-                                incoming.call("").withReason(request.getReason()),
-                                request.getPlaceId(),
-                                request.getOutOfOrder())),
-                LoanProtos::of);
+        Replies.send(to, incoming -> {
+            Convert.requireSet(request.hasOutOfOrder(), "out_of_order");
+            Call call = incoming.call("").withReason(request.getReason());
+            return LoanProtos.of(loans.setOutOfOrder(call, request.getPlaceId(), request.getOutOfOrder()));
+        });
     }
 
     @Override
     public void deleteLoanPlace(DeleteLoanPlaceRequest request, StreamObserver<LoanPlace> to) {
-        Replies.send(to, incoming -> loans.removePlace(incoming.call(""), request.getPlaceId()), LoanProtos::of);
+        Replies.send(to, incoming -> LoanProtos.of(loans.removePlace(incoming.call(""), request.getPlaceId())));
     }
 
     @Override
     public void createLoan(CreateLoanRequest request, StreamObserver<Loan> to) {
-        Replies.send(
-                to,
-                incoming -> command(incoming.read(), request)
-                        .thenCompose(result -> result.then(
-                                command -> loans.lend(incoming.call("").withReason(request.getReason()), command))),
-                LoanProtos::of);
+        Replies.send(to, incoming -> {
+            LoanCommand.Lend command = command(incoming.read(), request);
+            Call call = incoming.call("").withReason(request.getReason());
+            return LoanProtos.of(loans.lend(call, command));
+        });
     }
 
     @Override
@@ -121,48 +116,44 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                 request.toBuilder().setCancelReservations(true).build();
         Replies.sendSized(
                 to,
-                incoming -> command(incoming.read(), confirmed)
-                        .thenCompose(result -> result.then(command -> loans.preview(incoming.read(), command))),
+                incoming -> {
+                    LoanCommand.Lend command = command(incoming.read(), confirmed);
+                    return loans.preview(incoming.read(), command);
+                },
                 preview -> preview.reservations().size(),
                 preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
-    private CompletableFuture<Result<LoanCommand.Lend>> command(Call call, CreateLoanRequest request) {
+    private LoanCommand.Lend command(Call call, CreateLoanRequest request) {
         // Require the `user` field. An empty value would resolve to the caller, so the staff member would get the loan.
-        Result<RuleTerms.Days> parsedDays = request.getUser().isEmpty()
-                ? Convert.badValue("user", "user must not be empty")
-                : LoanProtos.parseDays(request.getFirstDay(), request.getLastDay());
-        return parsedDays.then(days -> accounts.resolve(call, request.getUser())
-                .thenApply(result -> result.map(user -> new LoanCommand.Lend(
-                        request.getPlaceId(),
-                        user,
-                        days,
-                        request.getExtensionDays(),
-                        request.getCancelReservations()))));
+        Inputs.check(Inputs.require(!request.getUser().isEmpty(), "user", "user must not be empty"));
+        RuleTerms.Days days = LoanProtos.parseDays(request.getFirstDay(), request.getLastDay());
+        UserId user = accounts.resolve(call, request.getUser());
+        return new LoanCommand.Lend(
+                request.getPlaceId(), user, days, request.getExtensionDays(), request.getCancelReservations());
     }
 
     @Override
     public void listLoans(ListLoansRequest request, StreamObserver<ListLoansResponse> to) {
-        Replies.sendSized(
+        Replies.sendList(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
-                        .then(page -> toQuery(request, page)
-                                .then(query -> loans.list(incoming.read(), query))
-                                .thenApply(result -> result.map(views -> Map.entry(page, views)))),
-                pageAndItems -> pageAndItems.getValue().size(),
-                pageAndItems -> toResponse(pageAndItems.getKey(), pageAndItems.getValue()));
+                incoming -> loans.list(incoming.read(), toQuery(request)),
+                views -> toResponse(parsePage(request), views));
     }
 
-    private static Result<Loans.Query> toQuery(ListLoansRequest request, Page page) {
-        Result<Loans.Filter> parsed = switch (request.getFilter()) {
-            case FILTER_UNSPECIFIED -> Result.ok(Loans.Filter.OPEN);
+    private static Loans.Query toQuery(ListLoansRequest request) {
+        Page page = parsePage(request);
+        Loans.Filter filter = switch (request.getFilter()) {
+            case FILTER_UNSPECIFIED -> Loans.Filter.OPEN;
             case WITHOUT_KEY, OVERDUE, ALL ->
-                Result.ok(Loans.Filter.valueOf(request.getFilter().name()));
-            case UNRECOGNIZED -> Convert.badValue("filter", "filter is WITHOUT_KEY, OVERDUE or ALL");
+                Loans.Filter.valueOf(request.getFilter().name());
+            case UNRECOGNIZED -> throw Inputs.badValue("filter", "filter is WITHOUT_KEY, OVERDUE or ALL");
         };
-        return parsed.flatMap(filter -> page.afterNumber()
-                .map(after ->
-                        new Loans.Query(request.getBranch(), filter, request.getQuery(), after, page.size() + 1)));
+        return new Loans.Query(request.getBranch(), filter, request.getQuery(), page.afterNumber(), page.size() + 1);
+    }
+
+    private static Page parsePage(ListLoansRequest request) {
+        return Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX);
     }
 
     private static ListLoansResponse toResponse(Page page, List<Loans.LoanView> views) {
@@ -175,8 +166,10 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     public void listUserLoans(ListUserLoansRequest request, StreamObserver<ListLoansResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> loans.listForUser(incoming.read(), user)),
+                incoming -> {
+                    UserId user = accounts.resolve(incoming.read(), request.getUser());
+                    return loans.listForUser(incoming.read(), user);
+                },
                 all -> LoanProtos.toListResponse(all).build());
     }
 
@@ -184,46 +177,42 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     public void handOverKey(HandOverKeyRequest request, StreamObserver<Loan> to) {
         Replies.send(
                 to,
-                incoming ->
-                        loans.issueKey(incoming.call(""), request.getLoanId(), request.getKey(), request.getIsCode()),
-                LoanProtos::of);
+                incoming -> LoanProtos.of(
+                        loans.issueKey(incoming.call(""), request.getLoanId(), request.getKey(), request.getIsCode())));
     }
 
     @Override
     public void takeKeyBack(TakeKeyBackRequest request, StreamObserver<Loan> to) {
         Replies.send(
                 to,
-                incoming -> loans.returnKey(incoming.call(""), request.getLoanId(), request.getLost()),
-                LoanProtos::of);
+                incoming -> LoanProtos.of(loans.returnKey(incoming.call(""), request.getLoanId(), request.getLost())));
     }
 
     @Override
     public void remindOfKey(RemindOfKeyRequest request, StreamObserver<Loan> to) {
-        Replies.send(
-                to,
-                incoming -> loans.remind(incoming.call(""), request.getLoanId()),
-                reminder -> LoanProtos.of(reminder.loan()).toBuilder()
-                        .setReminderRecipients(RecipientProtos.toProto(reminder.recipients(), messageChannels))
-                        .build());
+        Replies.send(to, incoming -> {
+            Loans.Reminder reminder = loans.remind(incoming.call(""), request.getLoanId());
+            return LoanProtos.of(reminder.loan()).toBuilder()
+                    .setReminderRecipients(RecipientProtos.toProto(reminder.recipients(), messageChannels))
+                    .build();
+        });
     }
 
     @Override
     public void extendLoan(ExtendLoanRequest request, StreamObserver<Loan> to) {
-        Result<Optional<LocalDate>> lastDay = request.getLastDay().isEmpty()
-                ? Result.ok(Optional.empty())
-                : Inputs.date("last_day", request.getLastDay()).map(Optional::of);
-        Replies.send(
-                to,
-                incoming -> lastDay.then(day -> loans.extend(incoming.call(""), request.getLoanId(), day)),
-                LoanProtos::of);
+        Replies.send(to, incoming -> {
+            Optional<LocalDate> lastDay = request.getLastDay().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Inputs.date("last_day", request.getLastDay()));
+            return LoanProtos.of(loans.extend(incoming.call(""), request.getLoanId(), lastDay));
+        });
     }
 
     @Override
     public void endLoan(EndLoanRequest request, StreamObserver<Loan> to) {
-        Replies.send(
-                to,
-                incoming -> loans.end(
-                        incoming.call("").withReason(request.getReason()), request.getLoanId(), request.getAtDesk()),
-                LoanProtos::of);
+        Replies.send(to, incoming -> {
+            Call call = incoming.call("").withReason(request.getReason());
+            return LoanProtos.of(loans.end(call, request.getLoanId(), request.getAtDesk()));
+        });
     }
 }

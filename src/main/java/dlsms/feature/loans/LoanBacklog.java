@@ -2,12 +2,13 @@ package dlsms.feature.loans;
 
 import dlsms.core.model.Loan;
 import dlsms.core.model.state.LoanBook;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Counts, once a minute, the loans and allocations that need action by staff. Only one thread may call {@link
@@ -22,7 +23,7 @@ public final class LoanBacklog {
     private static final int SCAN_LOANS_MAX = 2_000;
 
     private final Gateway gateway;
-    private CompletableFuture<?> countTask = CompletableFuture.completedFuture(null);
+    private volatile boolean isCounting;
     private volatile Instant lastCountTime = Instant.EPOCH;
     private volatile int overdueKeyCount;
     private volatile int awaitingNumberCount;
@@ -38,9 +39,19 @@ public final class LoanBacklog {
     /** Counts the next batch of loans if a count is due. Never blocks. */
     public void countIfDue() {
         Instant now = gateway.now();
-        if (countTask.isDone() && Duration.between(lastCountTime, now).abs().compareTo(COUNT_INTERVAL) >= 0) {
-            countTask = gateway.read(
-                    Call.bySystem("", TIMEOUT).withLocalRead(0), state -> countNextBatch(state.loans(), now));
+        if (!isCounting && Duration.between(lastCountTime, now).abs().compareTo(COUNT_INTERVAL) >= 0) {
+            isCounting = true;
+            Blocking.start(() -> count(now));
+        }
+    }
+
+    private void count(Instant now) {
+        try {
+            gateway.read(Call.bySystem("", TIMEOUT).withLocalRead(0), state -> countNextBatch(state.loans(), now));
+        } catch (FailureException _) {
+            // The next call tries again.
+        } finally {
+            isCounting = false;
         }
     }
 

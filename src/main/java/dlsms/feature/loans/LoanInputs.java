@@ -8,7 +8,6 @@ import dlsms.core.model.value.TextRule;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
 import dlsms.service.LoanPeriods;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -24,8 +23,8 @@ final class LoanInputs {
 
     private LoanInputs() {}
 
-    static Result<Inputs.Success> validate(AllocationTerms terms) {
-        return Inputs.check(
+    static void validate(AllocationTerms terms) {
+        Inputs.check(
                 Inputs.required(TextRule.TITLE, terms.title()),
                 TextRule.MESSAGE
                         .problem(terms.note())
@@ -89,8 +88,8 @@ final class LoanInputs {
                         field + ".time must be at least 24 hours after " + precedingName));
     }
 
-    static Result<Inputs.Success> validate(List<Integer> preferences, boolean acceptsAnyPlace) {
-        return Inputs.check(
+    static void validate(List<Integer> preferences, boolean acceptsAnyPlace) {
+        Inputs.check(
                 checkLimit("wishesMax", preferences.size(), LoanLimits.PREFERENCES_MAX),
                 Inputs.require(
                         !preferences.isEmpty() || acceptsAnyPlace,

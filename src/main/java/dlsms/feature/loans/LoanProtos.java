@@ -5,7 +5,6 @@ import dlsms.core.model.LoanLimits;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.value.SeatId;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.ListLoansResponse;
 import dlsms.wire.v1.Loan;
@@ -82,8 +81,7 @@ public final class LoanProtos {
                 .addAllLoans(loans.stream().map(LoanProtos::of).toList());
     }
 
-    static Result<RuleTerms.Days> parseDays(String first, String last) {
-        return Inputs.date("first_day", first)
-                .flatMap(from -> Inputs.date("last_day", last).map(to -> new RuleTerms.Days(from, to)));
+    static RuleTerms.Days parseDays(String first, String last) {
+        return new RuleTerms.Days(Inputs.date("first_day", first), Inputs.date("last_day", last));
     }
 }

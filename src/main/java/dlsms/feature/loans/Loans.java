@@ -23,12 +23,10 @@ import dlsms.service.Inputs;
 import dlsms.service.LoanPeriods;
 import dlsms.service.RecipientCounter;
 import dlsms.service.Recipients;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,34 +90,27 @@ public final class Loans {
     /** The number of places that were added, and the number skipped because they already existed. */
     public record AddResult(int added, int skipped) {}
 
-    public CompletableFuture<Result<AddResult>> addPlaces(
-            Call call, Scope scope, LoanPlace.Kind kind, String labelList, List<SeatId> seats) {
+    public AddResult addPlaces(Call call, Scope scope, LoanPlace.Kind kind, String labelList, List<SeatId> seats) {
         boolean areSeats = kind == LoanPlace.Kind.SEAT;
-        return LabelRanges.parse(labelList)
-                .flatMap(labels -> Inputs.check(
-                                Inputs.required(TextRule.BRANCH, scope.branch()),
-                                areSeats
-                                        ? Inputs.text(TextRule.AREA, scope.area())
-                                        : Inputs.required(TextRule.AREA, scope.area()),
-                                Inputs.require(
-                                        areSeats != seats.isEmpty(),
-                                        "seat_ids",
-                                        "seat_ids belongs to the kind SEAT, and that kind needs it"),
-                                Inputs.require(
-                                        areSeats == labels.isEmpty(),
-                                        "labels",
-                                        "lockers and carrels need labels, and seats have their own"),
-                                LoanInputs.checkLimit(
-                                        "allocationPlacesMax", seats.size(), LoanLimits.ALLOCATION_PLACES_MAX))
-                        .map(valid -> new LoanCommand.AddLoanPlaces(scope.branch(), scope.area(), kind, labels, seats)))
-                .then(command -> gateway.propose(
-                        call,
-                        command,
-                        Outcome.Imported.class,
-                        done -> new AddResult(done.added(), command.labels().size() + seats.size() - done.added())));
+        List<String> labels = LabelRanges.parse(labelList);
+        Inputs.check(
+                Inputs.required(TextRule.BRANCH, scope.branch()),
+                areSeats ? Inputs.text(TextRule.AREA, scope.area()) : Inputs.required(TextRule.AREA, scope.area()),
+                Inputs.require(
+                        areSeats != seats.isEmpty(),
+                        "seat_ids",
+                        "seat_ids belongs to the kind SEAT, and that kind needs it"),
+                Inputs.require(
+                        areSeats == labels.isEmpty(),
+                        "labels",
+                        "lockers and carrels need labels, and seats have their own"),
+                LoanInputs.checkLimit("allocationPlacesMax", seats.size(), LoanLimits.ALLOCATION_PLACES_MAX));
+        var command = new LoanCommand.AddLoanPlaces(scope.branch(), scope.area(), kind, labels, seats);
+        int added = gateway.propose(call, command, Outcome.Imported.class).added();
+        return new AddResult(added, command.labels().size() + seats.size() - added);
     }
 
-    public CompletableFuture<Result<List<PlaceView>>> places(Call call, String branch) {
+    public List<PlaceView> places(Call call, String branch) {
         Instant now = gateway.now();
         return gateway.readBranch(call, branch, (state, name) -> {
             LoanBook book = state.loans();
@@ -142,81 +133,76 @@ public final class Loans {
         });
     }
 
-    public CompletableFuture<Result<LoanPlace>> setOutOfOrder(Call call, int place, boolean outOfOrder) {
-        return gateway.change(call, new LoanCommand.SetOutOfOrder(place, outOfOrder), LoanPlace.class)
-                .thenApply(result -> result.map(changed -> {
-                    LOG.info("event=loan-place-changed place={} out_of_order={}", place, outOfOrder);
-                    return changed;
-                }));
+    public LoanPlace setOutOfOrder(Call call, int place, boolean outOfOrder) {
+        LoanPlace changed = gateway.change(call, new LoanCommand.SetOutOfOrder(place, outOfOrder), LoanPlace.class);
+        LOG.info("event=loan-place-changed place={} out_of_order={}", place, outOfOrder);
+        return changed;
     }
 
-    public CompletableFuture<Result<LoanPlace>> removePlace(Call call, int place) {
+    public LoanPlace removePlace(Call call, int place) {
         return gateway.change(call, new LoanCommand.RemoveLoanPlace(place), LoanPlace.class);
     }
 
-    public CompletableFuture<Result<LoanView>> lend(Call call, LoanCommand.Lend command) {
+    public LoanView lend(Call call, LoanCommand.Lend command) {
         // The request must not give a reason if the loan cancels reservations. The reason is attached to every event of
         // the command, so the owners of those reservations would see why somebody else got the loan.
         boolean leaksReason =
                 command.cancelReservations() && !call.actor().reason().isEmpty();
-        return Inputs.check(
-                        LoanPeriods.check(command.days(), command.extensionDays()),
-                        Inputs.require(
-                                !leaksReason,
-                                "reason",
-                                "reason must be empty with cancel_reservations, because others would read it"))
-                .then(valid -> write(call, command));
+        Inputs.check(
+                LoanPeriods.check(command.days(), command.extensionDays()),
+                Inputs.require(
+                        !leaksReason,
+                        "reason",
+                        "reason must be empty with cancel_reservations, because others would read it"));
+        return write(call, command);
     }
 
     /** Previews the effect of {@link #lend} on reservations. */
-    CompletableFuture<Result<ChangePreview>> preview(Call call, LoanCommand.Lend command) {
-        return Inputs.check(LoanPeriods.check(command.days(), command.extensionDays()))
-                .then(valid -> ChangePreview.of(gateway, call, command));
+    ChangePreview preview(Call call, LoanCommand.Lend command) {
+        Inputs.check(LoanPeriods.check(command.days(), command.extensionDays()));
+        return ChangePreview.of(gateway, call, command);
     }
 
-    public CompletableFuture<Result<LoanView>> issueKey(Call call, int loan, String key, boolean isCode) {
-        return Inputs.check(
-                        Inputs.text(TextRule.KEY, key),
-                        Inputs.require(
-                                !isCode || key.isBlank(), "key", "key must be empty for a code, which is never stored"))
-                .then(valid -> write(call, new LoanCommand.HandOver(loan, TypedText.clean(key), isCode)));
+    public LoanView issueKey(Call call, int loan, String key, boolean isCode) {
+        Inputs.check(
+                Inputs.text(TextRule.KEY, key),
+                Inputs.require(!isCode || key.isBlank(), "key", "key must be empty for a code, which is never stored"));
+        return write(call, new LoanCommand.HandOver(loan, TypedText.clean(key), isCode));
     }
 
-    public CompletableFuture<Result<LoanView>> returnKey(Call call, int loan, boolean isLost) {
+    public LoanView returnKey(Call call, int loan, boolean isLost) {
         return write(call, new LoanCommand.TakeBack(loan, isLost));
     }
 
     public record Reminder(LoanView loan, Recipients recipients) {}
 
-    public CompletableFuture<Result<Reminder>> remind(Call call, int number) {
-        return gateway.change(call, new LoanCommand.Remind(number), Loan.class)
-                .thenCompose(writeResult -> gateway.readAfterWrite(call, writeResult, (state, loan) -> {
-                    Instant now = gateway.now();
-                    List<LibraryEvent> events = List.of(LibraryEvent.Changed.updated(Cause.KEY_REMINDED, loan, loan));
-                    return new Reminder(
-                            LoanView.of(state, loan, now),
-                            new RecipientCounter()
-                                    .addEvents(state, call.actor(), now, events)
-                                    .counts());
-                }));
+    public Reminder remind(Call call, int number) {
+        Loan loan = gateway.change(call, new LoanCommand.Remind(number), Loan.class);
+        List<LibraryEvent> events = List.of(LibraryEvent.Changed.updated(Cause.KEY_REMINDED, loan, loan));
+        return gateway.read(call.withLocalRead(), state -> {
+            Instant now = gateway.now();
+            Recipients recipients = new RecipientCounter()
+                    .addEvents(state, call.actor(), now, events)
+                    .counts();
+            return new Reminder(LoanView.of(state, loan, now), recipients);
+        });
     }
 
-    public CompletableFuture<Result<LoanView>> extend(Call call, int loan, Optional<LocalDate> lastDay) {
+    public LoanView extend(Call call, int loan, Optional<LocalDate> lastDay) {
         return write(call, new LoanCommand.ExtendLoan(loan, lastDay));
     }
 
-    public CompletableFuture<Result<LoanView>> end(Call call, int loan, boolean isAtDesk) {
+    public LoanView end(Call call, int loan, boolean isAtDesk) {
         return write(call, new LoanCommand.EndLoan(loan, isAtDesk));
     }
 
-    private CompletableFuture<Result<LoanView>> write(Call call, LoanCommand command) {
-        return gateway.change(call, command, Loan.class)
-                .thenCompose(writeResult -> gateway.readAfterWrite(
-                        call, writeResult, (state, loan) -> LoanView.of(state, loan, gateway.now())));
+    private LoanView write(Call call, LoanCommand command) {
+        Loan loan = gateway.change(call, command, Loan.class);
+        return gateway.read(call.withLocalRead(), state -> LoanView.of(state, loan, gateway.now()));
     }
 
     /** Lists the loans of a branch, ordered by number. */
-    public CompletableFuture<Result<List<LoanView>>> list(Call call, Query query) {
+    public List<LoanView> list(Call call, Query query) {
         Instant now = gateway.now();
         var search = new DeskSearch(query.searchText());
         return gateway.readBranch(
@@ -236,17 +222,16 @@ public final class Loans {
     }
 
     /** Lists the loans of a user, newest first. */
-    public CompletableFuture<Result<List<LoanView>>> listForUser(Call call, UserId user) {
+    public List<LoanView> listForUser(Call call, UserId user) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.checkMayQueryUser(call, user))
-                .then(valid -> gateway.read(
-                        call,
-                        state -> state.loans()
-                                .loansOf(user)
-                                .map(loan -> LoanView.of(state, loan, now))
-                                .filter(view ->
-                                        call.actor().maySee(user, view.place().branch()))
-                                .toList()
-                                .reversed()));
+        Inputs.check(Inputs.checkMayQueryUser(call, user));
+        return gateway.read(
+                call,
+                state -> state.loans()
+                        .loansOf(user)
+                        .map(loan -> LoanView.of(state, loan, now))
+                        .filter(view -> call.actor().maySee(user, view.place().branch()))
+                        .toList()
+                        .reversed());
     }
 }

@@ -3,6 +3,7 @@ package dlsms.feature.messages;
 import com.google.protobuf.Empty;
 import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.PushSubscription;
 import dlsms.core.model.User;
@@ -16,9 +17,7 @@ import dlsms.feature.messages.delivery.MessageExamples;
 import dlsms.feature.messages.links.LinkedActions;
 import dlsms.feature.messages.push.PushSubscriptions;
 import dlsms.service.Call;
-import dlsms.service.Failure;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -48,8 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -87,22 +85,19 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         Optional<String> language = request.hasLanguage() ? Optional.of(request.getLanguage()) : Optional.empty();
         Optional<String> pageLanguage =
                 request.hasPageLanguage() ? Optional.of(request.getPageLanguage()) : Optional.empty();
-        sendSettings(
-                to,
-                incoming -> parseChoices(request.getChoicesList())
-                        .then(choices -> accounts.withUser(
-                                incoming.read(),
-                                request.getUser(),
-                                user -> settings.update(incoming.call(""), user, language, pageLanguage, choices))));
+        sendSettings(to, incoming -> {
+            var choices = parseChoices(request.getChoicesList());
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            return settings.update(incoming.call(""), user, language, pageLanguage, choices);
+        });
     }
 
-    private static Result<Map<MessagePreferences.Group, Set<MessageChannel>>> parseChoices(
-            List<MessageChoice> choices) {
+    private static Map<MessagePreferences.Group, Set<MessageChannel>> parseChoices(List<MessageChoice> choices) {
         Map<MessagePreferences.Group, Set<MessageChannel>> channelsByTopic =
                 new EnumMap<>(MessagePreferences.Group.class);
         for (MessageChoice choice : choices) {
             if (choice.getTopic() == MessageChoice.Topic.UNRECOGNIZED || choice.getTopicValue() == 0) {
-                return invalidChoices("a choice needs a topic");
+                throw Inputs.badValue("choices", "a choice needs a topic");
             }
             Set<MessageChannel> channels = EnumSet.noneOf(MessageChannel.class);
             if (choice.getMail()) {
@@ -114,62 +109,45 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
             if (channelsByTopic.put(
                             MessagePreferences.Group.valueOf(choice.getTopic().name()), channels)
                     != null) {
-                return invalidChoices("there are two choices for " + choice.getTopic());
+                throw Inputs.badValue("choices", "there are two choices for " + choice.getTopic());
             }
         }
-        return Result.ok(channelsByTopic);
-    }
-
-    private static <T> Result<T> invalidChoices(String text) {
-        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "choices", text));
+        return channelsByTopic;
     }
 
     @Override
     public void sendEmailCode(SendEmailCodeRequest request, StreamObserver<Empty> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> settings.sendCode(incoming.read(), user, request.getEmail())),
-                sent -> Empty.getDefaultInstance());
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            settings.sendCode(incoming.read(), user, request.getEmail());
+            return Empty.getDefaultInstance();
+        });
     }
 
     @Override
     public void confirmEmail(ConfirmEmailRequest request, StreamObserver<MessageSettings> to) {
-        sendSettings(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> signInFlow
-                                .checkOwnPassword(incoming.read(), incoming.origin(), request.getPassword())
-                                .thenCompose(result -> result.then(knowsPassword -> settings.confirmEmail(
-                                        incoming.call(""),
-                                        user,
-                                        request.getEmail(),
-                                        request.getCode(),
-                                        knowsPassword)))));
+        sendSettings(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            boolean knowsPassword =
+                    signInFlow.checkOwnPassword(incoming.read(), incoming.origin(), request.getPassword());
+            return settings.confirmEmail(incoming.call(""), user, request.getEmail(), request.getCode(), knowsPassword);
+        });
     }
 
     @Override
     public void resumeMail(ResumeMailRequest request, StreamObserver<MessageSettings> to) {
-        sendSettings(
-                to,
-                incoming -> accounts.withUser(
-                                incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user))
-                        .thenCompose(result -> result.then(user -> settings.resumeMail(incoming.call(""), user))));
+        sendSettings(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            return settings.resumeMail(incoming.call(""), accounts.get(incoming.read(), user));
+        });
     }
 
     /** Responds with the settings of the user that {@code work} returns, completed by the library's defaults. */
-    private void sendSettings(
-            StreamObserver<MessageSettings> to, Function<CallContext, CompletableFuture<Result<User>>> work) {
-        Replies.send(
-                to,
-                incoming -> settings.defaults(incoming.read())
-                        .thenCompose(read -> read.then(defaults -> work.apply(incoming)
-                                .thenApply(result -> result.map(user -> toMessage(user, defaults))))),
-                response -> response);
+    private void sendSettings(StreamObserver<MessageSettings> to, Function<CallContext, User> work) {
+        Replies.send(to, incoming -> {
+            MessageDefaults defaults = settings.defaults(incoming.read());
+            return toMessage(work.apply(incoming), defaults);
+        });
     }
 
     private MessageSettings toMessage(User user, MessageDefaults defaults) {
@@ -196,27 +174,24 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     @Override
     public void getMessageDefaults(
             GetMessageDefaultsRequest request, StreamObserver<dlsms.wire.v1.MessageDefaults> to) {
-        Replies.send(
-                to,
-                incoming -> settings.library(incoming.read()),
-                library -> toDefaultsMessage(MessageDefaults.of(library)).toBuilder()
-                        .setRevision(Revisions.ofPlace(library))
-                        .build());
+        Replies.send(to, incoming -> {
+            PlaceDetails library = settings.library(incoming.read());
+            return toDefaultsMessage(MessageDefaults.of(library)).toBuilder()
+                    .setRevision(Revisions.ofPlace(library))
+                    .build();
+        });
     }
 
     @Override
     public void setMessageDefaults(
             SetMessageDefaultsRequest request, StreamObserver<dlsms.wire.v1.MessageDefaults> to) {
-        Replies.send(
-                to,
-                incoming -> parseChoices(request.getChoicesList())
-                        .then(choices -> settings.setDefaults(
-                                incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision()),
-                                choices,
-                                request.hasEarlyReminderHours()
-                                        ? Optional.of(request.getEarlyReminderHours())
-                                        : Optional.empty())),
-                this::toDefaultsMessage);
+        Replies.send(to, incoming -> {
+            var choices = parseChoices(request.getChoicesList());
+            Call call = incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision());
+            Optional<Integer> earlyReminderHours =
+                    request.hasEarlyReminderHours() ? Optional.of(request.getEarlyReminderHours()) : Optional.empty();
+            return toDefaultsMessage(settings.setDefaults(call, choices, earlyReminderHours));
+        });
     }
 
     private dlsms.wire.v1.MessageDefaults toDefaultsMessage(MessageDefaults defaults) {
@@ -231,12 +206,13 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     @Override
     public void listMessageExamples(
             ListMessageExamplesRequest request, StreamObserver<ListMessageExamplesResponse> to) {
-        Replies.send(
-                to,
-                incoming -> examples.list(incoming.read(), request.getBranch(), request.getLanguage()),
-                all -> ListMessageExamplesResponse.newBuilder()
-                        .addAllExamples(all.stream().map(MessageApi::toExample).toList())
-                        .build());
+        Replies.send(to, incoming -> {
+            List<MessageExamples.Example> all =
+                    examples.list(incoming.read(), request.getBranch(), request.getLanguage());
+            return ListMessageExamplesResponse.newBuilder()
+                    .addAllExamples(all.stream().map(MessageApi::toExample).toList())
+                    .build();
+        });
     }
 
     private static MessageExample toExample(MessageExamples.Example example) {
@@ -267,23 +243,21 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         runForUser(request.getUser(), to, subscriptions::sendTest);
     }
 
-    private void runForUser(
-            String account,
-            StreamObserver<Empty> to,
-            BiFunction<Call, UserId, CompletableFuture<Result<Inputs.Success>>> work) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(incoming.read(), account, user -> work.apply(incoming.call(""), user)),
-                done -> Empty.getDefaultInstance());
+    private void runForUser(String account, StreamObserver<Empty> to, BiConsumer<Call, UserId> work) {
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), account);
+            work.accept(incoming.call(""), user);
+            return Empty.getDefaultInstance();
+        });
     }
 
     @Override
     public void getActionLink(GetActionLinkRequest request, StreamObserver<ActionLink> to) {
-        Replies.send(to, incoming -> links.preview(incoming.read(), request.getLink()), LinkProtos::of);
+        Replies.send(to, incoming -> LinkProtos.of(links.preview(incoming.read(), request.getLink())));
     }
 
     @Override
     public void useActionLink(UseActionLinkRequest request, StreamObserver<ActionLink> to) {
-        Replies.send(to, incoming -> links.perform(incoming.call(""), request.getLink()), LinkProtos::of);
+        Replies.send(to, incoming -> LinkProtos.of(links.perform(incoming.call(""), request.getLink())));
     }
 }

@@ -25,10 +25,10 @@ import dlsms.wire.v1.TestWebhookResponse;
 import dlsms.wire.v1.WaitingMessage;
 import dlsms.wire.v1.Webhook;
 import io.grpc.stub.StreamObserver;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Implements the gRPC service dlsms.v1.MessageQueueService. */
 public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueServiceImplBase {
@@ -44,16 +44,10 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     @Override
     public void listWaitingMessages(
             ListWaitingMessagesRequest request, StreamObserver<ListWaitingMessagesResponse> to) {
-        CompletableFuture<Optional<String>> mailProblem = request.getCheckMailServer()
-                ? queues.mailProblem()
-                : CompletableFuture.completedFuture(Optional.empty());
-        Replies.send(
-                to,
-                incoming -> queues.status(incoming.read())
-                        .thenCombine(
-                                mailProblem,
-                                (result, problem) -> result.map(queueStatus -> toResponse(queueStatus, problem))),
-                response -> response);
+        Replies.send(to, incoming -> {
+            MessageQueues.QueueStatus queueStatus = queues.status(incoming.read());
+            return toResponse(queueStatus, request.getCheckMailServer() ? queues.mailProblem() : Optional.empty());
+        });
     }
 
     private ListWaitingMessagesResponse toResponse(
@@ -89,16 +83,16 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
 
     @Override
     public void listAnnouncements(ListAnnouncementsRequest request, StreamObserver<ListAnnouncementsResponse> to) {
-        Replies.send(
-                to,
-                incoming -> queues.recentAnnouncements(incoming.read()),
-                found -> ListAnnouncementsResponse.newBuilder()
-                        .setSendsMessages(found.isPresent())
-                        .setMailOff(!queues.hasMailServer())
-                        .addAllAnnouncements(found.orElse(List.of()).stream()
-                                .map(MessageQueueApi::toAnnouncement)
-                                .toList())
-                        .build());
+        Replies.send(to, incoming -> {
+            Optional<List<MessageQueues.AnnouncementStatus>> found = queues.recentAnnouncements(incoming.read());
+            return ListAnnouncementsResponse.newBuilder()
+                    .setSendsMessages(found.isPresent())
+                    .setMailOff(!queues.hasMailServer())
+                    .addAllAnnouncements(found.orElse(List.of()).stream()
+                            .map(MessageQueueApi::toAnnouncement)
+                            .toList())
+                    .build();
+        });
     }
 
     private static Announcement toAnnouncement(MessageQueues.AnnouncementStatus status) {
@@ -116,17 +110,17 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
     public void retryMessages(RetryMessagesRequest request, StreamObserver<RetryMessagesResponse> to) {
         Replies.send(
                 to,
-                incoming -> queues.retry(incoming.callWithInputHash(request)),
-                count -> RetryMessagesResponse.newBuilder().setMessages(count).build());
+                incoming -> RetryMessagesResponse.newBuilder()
+                        .setMessages(queues.retry(incoming.callWithInputHash(request)))
+                        .build());
     }
 
     @Override
     public void listWebhooks(ListWebhooksRequest request, StreamObserver<ListWebhooksResponse> to) {
         Replies.send(
                 to,
-                incoming -> queues.webhooks(incoming.read()),
-                webhooks -> ListWebhooksResponse.newBuilder()
-                        .addAllWebhooks(webhooks.stream()
+                incoming -> ListWebhooksResponse.newBuilder()
+                        .addAllWebhooks(queues.webhooks(incoming.read()).stream()
                                 .map(webhook -> toWebhook(webhook).build())
                                 .toList())
                         .build());
@@ -151,38 +145,38 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 request.getExtraKindsList(),
                 request.hasOwnActions() ? Optional.of(request.getOwnActions()) : Optional.empty(),
                 request.hasToken() ? Optional.of(request.getToken()) : Optional.empty());
-        Replies.send(
-                to,
-                incoming -> queues.setWebhook(incoming.callWithInputHash(request), webhookRequest),
-                webhook -> toWebhook(webhook).setSecret(webhook.secret()).build());
+        Replies.send(to, incoming -> {
+            dlsms.core.model.Webhook webhook = queues.setWebhook(incoming.callWithInputHash(request), webhookRequest);
+            return toWebhook(webhook).setSecret(webhook.secret()).build();
+        });
     }
 
     @Override
     public void deleteWebhook(DeleteWebhookRequest request, StreamObserver<Empty> to) {
-        Replies.send(
-                to,
-                incoming -> queues.removeWebhook(incoming.callWithInputHash(request), request.getWebhook()),
-                name -> Empty.getDefaultInstance());
+        Replies.send(to, incoming -> {
+            queues.removeWebhook(incoming.callWithInputHash(request), request.getWebhook());
+            return Empty.getDefaultInstance();
+        });
     }
 
     @Override
     public void testWebhook(TestWebhookRequest request, StreamObserver<TestWebhookResponse> to) {
         Replies.send(
                 to,
-                incoming -> queues.testWebhook(incoming.read(), request.getWebhook()),
-                problem -> TestWebhookResponse.newBuilder().setProblem(problem).build());
+                incoming -> TestWebhookResponse.newBuilder()
+                        .setProblem(queues.testWebhook(incoming.read(), request.getWebhook()))
+                        .build());
     }
 
     @Override
     public void replayWebhook(ReplayWebhookRequest request, StreamObserver<ReplayWebhookResponse> to) {
-        Replies.send(
-                to,
-                incoming -> Convert.instant("from_time", request.getFromTime())
-                        .then(from -> queues.replay(incoming.callWithInputHash(request), request.getWebhook(), from)),
-                replayResult -> {
-                    var response = ReplayWebhookResponse.newBuilder().setMessages(replayResult.messages());
-                    replayResult.next().map(Convert::timestamp).ifPresent(response::setNextTime);
-                    return response.build();
-                });
+        Replies.send(to, incoming -> {
+            Instant from = Convert.instant("from_time", request.getFromTime());
+            MessageQueues.ReplayResult replayed =
+                    queues.replay(incoming.callWithInputHash(request), request.getWebhook(), from);
+            var response = ReplayWebhookResponse.newBuilder().setMessages(replayed.messages());
+            replayed.next().map(Convert::timestamp).ifPresent(response::setNextTime);
+            return response.build();
+        });
     }
 }

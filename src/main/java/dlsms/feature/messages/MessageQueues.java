@@ -6,7 +6,6 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.command.MessagingCommand;
-import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.MessageQueue;
 import dlsms.core.notification.PersonalNotices;
 import dlsms.feature.messages.delivery.MessageDispatcher;
@@ -14,11 +13,12 @@ import dlsms.feature.messages.delivery.MessageFactory;
 import dlsms.feature.messages.mail.MailSender;
 import dlsms.feature.messages.webhook.WebhookRequest;
 import dlsms.feature.messages.webhook.WebhookSender;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 
 /** Lets operators inspect and retry queued messages, and manage webhooks. Thread-safe. */
 public final class MessageQueues {
@@ -75,12 +74,12 @@ public final class MessageQueues {
         }
     }
 
-    public CompletableFuture<Result<QueueStatus>> status(Call call) {
-        return gateway.read(call, state -> {
-                    MessageQueue queue = state.messages();
-                    return new QueueStatus(List.copyOf(queue.all()), queue.size(), queue.progress());
-                })
-                .thenCompose(result -> result.then(all -> gateway.runAsync(() -> Result.ok(all.truncate()))));
+    public QueueStatus status(Call call) {
+        QueueStatus all = gateway.read(call, state -> {
+            MessageQueue queue = state.messages();
+            return new QueueStatus(List.copyOf(queue.all()), queue.size(), queue.progress());
+        });
+        return Blocking.compute(all::truncate);
     }
 
     public boolean hasMailServer() {
@@ -91,23 +90,19 @@ public final class MessageQueues {
      * Connects to the mail server, if one is configured. Returns the reason why this node can't send emails, or empty
      * if no problem was found.
      */
-    public CompletableFuture<Optional<String>> mailProblem() {
-        return mailSender
-                .map(MailSender::checkServer)
-                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    public Optional<String> mailProblem() {
+        return mailSender.flatMap(MailSender::checkServer);
     }
 
     /** @param waiting the number of people who have not been notified yet and whose message is still queued */
     public record AnnouncementStatus(Announcement announcement, int waiting) {}
 
     /** Returns recent staff changes that affected several people, or empty if messaging was never enabled. */
-    public CompletableFuture<Result<Optional<List<AnnouncementStatus>>>> recentAnnouncements(Call call) {
+    public Optional<List<AnnouncementStatus>> recentAnnouncements(Call call) {
         Instant since = gateway.now().minus(ANNOUNCEMENT_AGE_MAX);
-        return gateway.read(
-                        call,
-                        state -> state.messages().progress().map(any -> QueueSnapshot.of(state.messages(), since)))
-                .thenCompose(result -> result.then(
-                        recent -> gateway.runAsync(() -> Result.ok(recent.map(QueueSnapshot::toStatuses)))));
+        Optional<QueueSnapshot> recent = gateway.read(
+                call, state -> state.messages().progress().map(any -> QueueSnapshot.of(state.messages(), since)));
+        return Blocking.compute(() -> recent.map(QueueSnapshot::toStatuses));
     }
 
     /** A copy of the queue, taken on the main loop so that another thread can do the counting. */
@@ -129,22 +124,20 @@ public final class MessageQueues {
     }
 
     /** Makes postponed messages due immediately, and returns their number. */
-    public CompletableFuture<Result<Integer>> retry(Call call) {
+    public int retry(Call call) {
         Instant now = gateway.now();
-        return gateway.read(
-                        call,
-                        state -> state.messages().all().stream()
-                                .filter(message -> message.nextAttempt().isAfter(now))
-                                .limit(RETRY_MESSAGES_MAX)
-                                .map(message -> new MessagingCommand.Postponed(message.id(), now, message.problem()))
-                                .toList())
-                .thenCompose(result -> result.then(postponed -> gateway.propose(
-                        call,
-                        new MessagingCommand.SettleMessages(List.of(), List.of(), postponed),
-                        answer -> postponed.size())));
+        List<MessagingCommand.Postponed> postponed = gateway.read(
+                call,
+                state -> state.messages().all().stream()
+                        .filter(message -> message.nextAttempt().isAfter(now))
+                        .limit(RETRY_MESSAGES_MAX)
+                        .map(message -> new MessagingCommand.Postponed(message.id(), now, message.problem()))
+                        .toList());
+        gateway.propose(call, new MessagingCommand.SettleMessages(List.of(), List.of(), postponed));
+        return postponed.size();
     }
 
-    public CompletableFuture<Result<List<Webhook>>> webhooks(Call call) {
+    public List<Webhook> webhooks(Call call) {
         return gateway.read(call, state -> state.messages().webhooks());
     }
 
@@ -153,47 +146,49 @@ public final class MessageQueues {
      *
      * @param extraKinds the names of the optional kinds of notice that it receives (case-insensitive)
      */
-    public CompletableFuture<Result<Webhook>> setWebhook(Call call, String name, String url, List<String> extraKinds) {
+    public Webhook setWebhook(Call call, String name, String url, List<String> extraKinds) {
         return setWebhook(call, new WebhookRequest(name, url, extraKinds, Optional.empty(), Optional.empty()));
     }
 
-    CompletableFuture<Result<Webhook>> setWebhook(Call call, WebhookRequest request) {
-        return Inputs.check(request.validate(webhookSender))
-                .then(valid -> gateway.read(call, state -> state.messages().webhook(request.name())))
-                .thenCompose(result -> result.then(oldWebhook -> {
-                    Webhook webhook = request.toWebhook(oldWebhook, gateway.now());
-                    return gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook);
-                }))
-                // If this call is a retry, the secret generated above was not stored. Return the stored webhook, which
-                // has the secret from the first attempt.
-                .thenCompose(result -> result.basis().replayed()
-                        ? result.thenRead(unused -> findWebhook(call.withLocalRead(result.index()), request.name()))
-                        : CompletableFuture.completedFuture(result));
+    Webhook setWebhook(Call call, WebhookRequest request) {
+        Inputs.check(request.validate(webhookSender));
+        Webhook webhook = request.toWebhook(readWebhook(call, request.name()), gateway.now());
+        gateway.propose(call, new MessagingCommand.SetWebhook(webhook));
+        if (!call.basis().isReplayed()) {
+            return webhook;
+        }
+        // This call is a retry, so the secret generated above was not stored. Return the stored webhook, which has the
+        // secret from the first attempt.
+        return readWebhook(call.withLocalRead(), request.name())
+                .orElseThrow(() -> new FailureException(new Failure.Unavailable(
+                        Failure.Reason.OUTCOME_UNKNOWN, "it was written, but can't be shown yet: ask again")));
     }
 
     /** Removes a webhook, and returns its name. */
-    public CompletableFuture<Result<String>> removeWebhook(Call call, String name) {
-        CompletableFuture<Result<String>> attempt = findWebhook(call, name)
-                .thenCompose(result -> result.then(
-                        webhook -> gateway.propose(call, new MessagingCommand.RemoveWebhook(name), answer -> name)));
+    public String removeWebhook(Call call, String name) {
         return gateway.orOriginalOutcome(
-                call, attempt, first -> CompletableFuture.completedFuture(first.map(outcome -> name)));
+                call,
+                () -> {
+                    findWebhook(call, name);
+                    gateway.propose(call, new MessagingCommand.RemoveWebhook(name));
+                    return name;
+                },
+                _ -> name);
     }
 
-    private CompletableFuture<Result<Webhook>> findWebhook(Call call, String name) {
-        return gateway.read(call, state -> state.messages().webhook(name))
-                .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
-                        .orElseGet(() -> Result.failed(
-                                WebhookRequest.invalidField("webhook", "there is no webhook '" + name + "'")))));
+    private Webhook findWebhook(Call call, String name) {
+        return readWebhook(call, name)
+                .orElseThrow(() -> new FailureException(
+                        WebhookRequest.invalidField("webhook", "there is no webhook '" + name + "'")));
+    }
+
+    private Optional<Webhook> readWebhook(Call call, String name) {
+        return gateway.read(call, state -> state.messages().webhook(name));
     }
 
     /** Sends a test message to a webhook. Returns the error, or an empty string if the receiver accepted it. */
-    public CompletableFuture<Result<String>> testWebhook(Call call, String name) {
-        return findWebhook(call, name)
-                .thenCompose(result -> result.then(webhook -> gateway.runAsync(() -> Result.ok(testWebhook(webhook)))));
-    }
-
-    private String testWebhook(Webhook webhook) {
+    public String testWebhook(Call call, String name) {
+        Webhook webhook = findWebhook(call, name);
         if (webhookSender.isEmpty()) {
             return "this node's option --webhook-hosts names no host";
         }
@@ -207,18 +202,22 @@ public final class MessageQueues {
     /** @param next the time from which to replay the remaining notices; empty if all were replayed */
     public record ReplayResult(int messages, Optional<Instant> next) {}
 
-    public CompletableFuture<Result<ReplayResult>> replay(Call call, String name, Instant from) {
-        return findWebhook(call, name)
-                .thenApply(result -> result.flatMap(MessageQueues::requireEnabled))
-                .thenCompose(result -> result.then(webhook -> gateway.runAsync(() -> noticesSince(from, webhook))
-                        .thenCompose(found -> replay(call, name, found))));
-    }
-
-    private static Result<Webhook> requireEnabled(Webhook webhook) {
-        return webhook.isEnabled()
-                ? Result.ok(webhook)
-                : Result.failed(new Failure.NotNow(
-                        "webhook " + webhook.name() + " is switched off. Add it again first: " + webhook.problem()));
+    public ReplayResult replay(Call call, String name, Instant from) {
+        Webhook webhook = findWebhook(call, name);
+        if (!webhook.isEnabled()) {
+            throw new FailureException(new Failure.NotNow(
+                    "webhook " + webhook.name() + " is switched off. Add it again first: " + webhook.problem()));
+        }
+        List<PersonalNotice> found = Blocking.compute(() -> noticesSince(from, webhook));
+        int count = Math.min(found.size(), REPLAY_NOTICES_MAX);
+        for (int offset = 0; offset < count; offset += MESSAGES_PER_ENTRY_MAX) {
+            Call step =
+                    offset == 0 ? call : call.forStep(Integer.toString(offset)).withInputHash(call.inputHash());
+            enqueue(step, name, found.subList(offset, Math.min(offset + MESSAGES_PER_ENTRY_MAX, count)));
+        }
+        Optional<Instant> next =
+                found.size() > count ? Optional.of(found.get(count).time()) : Optional.empty();
+        return new ReplayResult(count, next);
     }
 
     private List<PersonalNotice> noticesSince(Instant from, Webhook webhook) {
@@ -236,23 +235,7 @@ public final class MessageQueues {
         return found;
     }
 
-    private CompletableFuture<Result<ReplayResult>> replay(Call call, String name, List<PersonalNotice> found) {
-        List<PersonalNotice> selectedNotices = found.subList(0, Math.min(found.size(), REPLAY_NOTICES_MAX));
-        Optional<Instant> next = found.size() > REPLAY_NOTICES_MAX
-                ? Optional.of(found.get(REPLAY_NOTICES_MAX).time())
-                : Optional.empty();
-        CompletableFuture<Result<Integer>> enqueueResult = CompletableFuture.completedFuture(Result.ok(0));
-        for (int offset = 0; offset < selectedNotices.size(); offset += MESSAGES_PER_ENTRY_MAX) {
-            List<PersonalNotice> part =
-                    selectedNotices.subList(offset, Math.min(offset + MESSAGES_PER_ENTRY_MAX, selectedNotices.size()));
-            Call step =
-                    offset == 0 ? call : call.forStep(Integer.toString(offset)).withInputHash(call.inputHash());
-            enqueueResult = enqueueResult.thenCompose(before -> before.then(count -> enqueue(step, name, part)));
-        }
-        return enqueueResult.thenApply(result -> result.map(count -> new ReplayResult(selectedNotices.size(), next)));
-    }
-
-    private CompletableFuture<Result<Integer>> enqueue(Call call, String name, List<PersonalNotice> part) {
+    private void enqueue(Call call, String name, List<PersonalNotice> part) {
         Instant now = gateway.now();
         List<QueuedMessage> messages = part.stream()
                 .map(notice -> MessageFactory.createWebhookMessage(
@@ -262,14 +245,13 @@ public final class MessageQueues {
                                 gateway.machine().cluster(), notice.id().toString()),
                         now))
                 .toList();
-        return gateway.propose(call, new MessagingCommand.QueueMessages(messages), answer -> messages.size());
+        gateway.propose(call, new MessagingCommand.QueueMessages(messages));
     }
 
     /** Reads a webhook from the current state, so that the sender always signs with the newest secret. */
     public static Optional<Webhook> currentWebhook(Gateway gateway, String name) {
-        return MessageDispatcher.valueOrThrow(gateway.read(
-                        Call.bySystem("", MessageDispatcher.TIMEOUT),
-                        (LibraryState state) -> state.messages().webhook(name))
-                .join());
+        return gateway.read(
+                Call.bySystem("", MessageDispatcher.TIMEOUT),
+                state -> state.messages().webhook(name));
     }
 }

@@ -4,6 +4,7 @@ import dlsms.core.model.Loan;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -29,8 +30,10 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
     public void listNotices(ListNoticesRequest request, StreamObserver<ListNoticesResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> notices.list(incoming.read(), user)),
+                incoming -> {
+                    UserId user = accounts.resolve(incoming.read(), request.getUser());
+                    return notices.list(incoming.read(), user);
+                },
                 found -> ListNoticesResponse.newBuilder()
                         .addAllNotices(found.stream().map(NoticeApi::notice).toList())
                         .build());

@@ -4,10 +4,10 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.notification.PersonalNotices;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
-import dlsms.service.Failure;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
+import dlsms.service.Inputs;
 import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -174,27 +173,23 @@ public final class NoticeFeed implements AutoCloseable {
      *
      * @param after the id of the last notice that the caller has; empty to receive only new notices
      */
-    public CompletableFuture<Result<Subscription>> listen(Call call, String after, Listener listener) {
-        return parsePosition(after)
-                .then(resumeFrom -> gateway.read(call, state -> call.actor().user())
-                        .thenCompose(result -> result.then(user -> CompletableFuture.supplyAsync(
-                                () -> new Result.Ok<>(subscribe(user, listener, resumeFrom), result.basis()),
-                                executor))));
+    public Subscription listen(Call call, String after, Listener listener) {
+        Optional<NoticeId> resumeFrom = parsePosition(after);
+        UserId user = gateway.read(call, _ -> call.actor().user()); // waits until this node is up to date
+        return Blocking.await(executor.submit(() -> subscribe(user, listener, resumeFrom)));
     }
 
     /** Subscribes a listener to a user's notices after the last applied entry, without asking the leader. */
-    public CompletableFuture<Subscription> listenFromNow(UserId user, Listener listener) {
-        return CompletableFuture.supplyAsync(() -> subscribe(user, listener, Optional.empty()), executor);
+    public Subscription listenFromNow(UserId user, Listener listener) {
+        return Blocking.await(executor.submit(() -> subscribe(user, listener, Optional.empty())));
     }
 
-    private static Result<Optional<NoticeId>> parsePosition(String after) {
+    private static Optional<NoticeId> parsePosition(String after) {
         Optional<NoticeId> resumeFrom = NoticeId.parse(after);
-        return resumeFrom.isPresent() || after.isEmpty()
-                ? Result.ok(resumeFrom)
-                : Result.failed(Failure.Invalid.of(
-                        Failure.InvalidReason.BAD_VALUE,
-                        "after_id",
-                        "after_id (over HTTP Last-Event-ID) must be the id of a notification"));
+        if (resumeFrom.isEmpty() && !after.isEmpty()) {
+            throw Inputs.badValue("after_id", "after_id (over HTTP Last-Event-ID) must be the id of a notification");
+        }
+        return resumeFrom;
     }
 
     private Subscription subscribe(UserId user, Listener listener, Optional<NoticeId> resumeFrom) {

@@ -15,10 +15,10 @@ import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.notification.PersonalNotices;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -62,35 +62,36 @@ public final class NoticeList {
     private final Object batchLock = new Object();
     private CompletableFuture<Boolean> batchInProgress = CompletableFuture.completedFuture(true);
 
+    // Callers of load queue here, so that they don't occupy all compute threads while they wait for the cache's lock.
+    private final Object loadLock = new Object();
+
     public NoticeList(Gateway gateway, PersonalNotices notices) {
         this.gateway = gateway;
         this.notices = notices;
     }
 
     /** Returns a user's recent notices, newest first. */
-    public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, UserId user) {
+    public List<PersonalNotice> list(Call call, UserId user) {
         return list(call, user, LISTED_MAX);
     }
 
-    public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, UserId user, int max) {
-        return Inputs.check(Inputs.checkMayQueryUser(call, user))
-                .then(valid -> gateway.read(call, state -> reader(state, user)))
-                .thenCompose(reader -> list(call, reader, max));
+    public List<PersonalNotice> list(Call call, UserId user, int max) {
+        Inputs.check(Inputs.checkMayQueryUser(call, user));
+        Optional<Reader> reader = gateway.read(call, state -> reader(state, user));
+        return list(call, reader, max);
     }
 
     /**
      * Lists a user's notices, using the {@link Reader} that an earlier call to {@link #reader} returned. The state is
      * read a second time only if the user has notices.
      */
-    public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, Result<Optional<Reader>> read, int max) {
-        return read.then(reader -> reader.map(this::load)
-                .orElseGet(() -> CompletableFuture.completedFuture(List.of()))
-                .thenCompose(found -> found.isEmpty()
-                        ? CompletableFuture.completedFuture(read.map(any -> found))
-                        : gateway.readAfterWrite(
-                                call,
-                                read.map(any -> reader.orElseThrow().user().id()),
-                                (state, user) -> visibleNotices(state, call.actor(), user, found, max))));
+    public List<PersonalNotice> list(Call call, Optional<Reader> reader, int max) {
+        List<PersonalNotice> found = reader.map(this::load).orElse(List.of());
+        if (found.isEmpty()) {
+            return found;
+        }
+        UserId user = reader.orElseThrow().user().id();
+        return gateway.read(call.withLocalRead(), state -> visibleNotices(state, call.actor(), user, found, max));
     }
 
     /**
@@ -107,14 +108,18 @@ public final class NoticeList {
      * Reads at most one batch of the log, and returns whether notices can now be listed quickly. If not, the rest is
      * read in the background, which can take seconds after a start or an import.
      */
-    public CompletableFuture<Boolean> tryLoad(Reader reader) {
+    public boolean tryLoad(Reader reader) {
         boolean isCached = lastCachedIndex >= reader.appliedIndex();
         if (isCached || isLoading.get()) {
-            return CompletableFuture.completedFuture(isCached);
+            return isCached;
         }
+        return Blocking.await(sharedBatch());
+    }
+
+    private CompletableFuture<Boolean> sharedBatch() {
         synchronized (batchLock) {
             if (batchInProgress.isDone()) {
-                batchInProgress = gateway.runAsync(this::loadBatch);
+                batchInProgress = Blocking.computeShared(this::loadBatch);
             }
             return batchInProgress;
         }
@@ -124,19 +129,25 @@ public final class NoticeList {
         long applied = gateway.appliedIndex();
         boolean isComplete = !isLoading.get() && readBatch(applied);
         if (!isComplete && isLoading.compareAndSet(false, true)) {
-            gateway.runAsync(() -> {
-                        readUpTo(applied);
-                        return applied;
-                    })
-                    .whenComplete((index, error) -> isLoading.set(false));
+            Blocking.computeShared(() -> {
+                try {
+                    readUpTo(applied);
+                    return applied;
+                } finally {
+                    isLoading.set(false);
+                }
+            });
         }
         return isComplete;
     }
 
-    private CompletableFuture<List<PersonalNotice>> load(Reader reader) {
-        return lastCachedIndex >= reader.appliedIndex() && !reader.receivesStaffNotices()
-                ? CompletableFuture.completedFuture(cachedNoticesOf(reader))
-                : gateway.runAsync(() -> loadNewestFirst(reader));
+    private List<PersonalNotice> load(Reader reader) {
+        if (lastCachedIndex >= reader.appliedIndex() && !reader.receivesStaffNotices()) {
+            return cachedNoticesOf(reader);
+        }
+        synchronized (loadLock) {
+            return Blocking.compute(() -> loadNewestFirst(reader));
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.AccountApi;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.messages.push.PushSubscriptions;
@@ -22,7 +23,6 @@ import dlsms.feature.settings.BookingRulesApi;
 import dlsms.feature.settings.LibraryApi;
 import dlsms.feature.settings.OpeningHoursApi;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.SearchText;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.IdentityCache;
@@ -70,24 +70,22 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
     public void getOverview(GetOverviewRequest request, StreamObserver<Overview> to) {
         var query = new Overviews.Query(
                 new Scope(request.getBranch(), request.getArea()), request.getPreferReserved(), request.getOwnOnly());
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> overviews.load(incoming.read(), user, query)),
-                this::toProto);
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            return toProto(overviews.load(incoming.read(), user, query));
+        });
     }
 
     @Override
     public void listBookingDays(ListBookingDaysRequest request, StreamObserver<ListBookingDaysResponse> to) {
         var scope = new Scope(request.getBranch(), request.getArea()).of(request.getGroup());
         int count = request.getDayCount() == 0 ? PlaceView.DAYS_SHOWN : request.getDayCount();
-        Result<Optional<LocalDate>> from = request.getFromDate().isEmpty()
-                ? Result.ok(Optional.empty())
-                : Inputs.date("from_date", request.getFromDate()).map(Optional::of);
-        Replies.send(
-                to,
-                incoming -> from.then(first -> overviews.listDays(incoming.read(), scope, first, count)),
-                daysCache::get);
+        Replies.send(to, incoming -> {
+            Optional<LocalDate> from = request.getFromDate().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Inputs.date("from_date", request.getFromDate()));
+            return daysCache.get(overviews.listDays(incoming.read(), scope, from, count));
+        });
     }
 
     private static ListBookingDaysResponse toDaysResponse(DayRange range) {

@@ -25,9 +25,9 @@ import dlsms.feature.reservations.Rooms;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -35,7 +35,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -113,37 +112,34 @@ public final class Overviews {
         }
     }
 
-    CompletableFuture<Result<OverviewData>> load(Call call, UserId user, Query query) {
+    OverviewData load(Call call, UserId user, Query query) {
         boolean outdated =
                 call.freshness().stale() && gateway.readiness().notReadyReason().isPresent();
-        return Inputs.check(
-                        Inputs.allowedIf(call.actor().user().equals(user)),
-                        Inputs.text(TextRule.BRANCH, query.place().branch()),
-                        Inputs.text(TextRule.AREA, query.place().area()))
-                .then(valid -> gateway.read(
-                        call, state -> notices.reader(state, user).map(reader -> readUserState(state, reader, query))))
-                .thenApply(read -> read.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))
-                .thenCompose(read -> read.then(snapshot -> loadNotices(call, read)
-                        .thenApply(result -> result.map(found -> new OverviewData(snapshot, found, outdated)))));
+        Inputs.check(
+                Inputs.allowedIf(call.actor().user().equals(user)),
+                Inputs.text(TextRule.BRANCH, query.place().branch()),
+                Inputs.text(TextRule.AREA, query.place().area()));
+        UserState snapshot = gateway.read(
+                        call, state -> notices.reader(state, user).map(reader -> readUserState(state, reader, query)))
+                .orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
+        return new OverviewData(snapshot, loadNotices(call, snapshot.reader()), outdated);
     }
 
     /**
      * @param scope the area and the user group; without a group, the caller's own group is used
      * @param from empty for the current opening day
      */
-    CompletableFuture<Result<DayRange>> listDays(Call call, Scope scope, Optional<LocalDate> from, int count) {
-        return Inputs.check(
-                        Inputs.place(scope),
-                        from.flatMap(this::checkDistance),
-                        Inputs.between("day_count", count, 1, LISTED_DAYS_MAX))
-                .then(valid -> gateway.read(
-                        call,
-                        state -> findPlace(state, call, scope).map(place -> {
-                            Instant now = gateway.now();
-                            LocalDate first = from.orElseGet(() -> state.rules().effectiveDay(place, now));
-                            return currentViews(state).days(state, place, first, first.plusDays(count - 1L), now);
-                        })))
-                .thenApply(result -> result.flatMap(found -> found));
+    DayRange listDays(Call call, Scope scope, Optional<LocalDate> from, int count) {
+        Inputs.check(
+                Inputs.place(scope),
+                from.flatMap(this::checkDistance),
+                Inputs.between("day_count", count, 1, LISTED_DAYS_MAX));
+        return gateway.read(call, state -> {
+            Scope place = findPlace(state, call, scope);
+            Instant now = gateway.now();
+            LocalDate first = from.orElseGet(() -> state.rules().effectiveDay(place, now));
+            return currentViews(state).days(state, place, first, first.plusDays(count - 1L), now);
+        });
     }
 
     private Optional<Failure> checkDistance(LocalDate from) {
@@ -154,12 +150,15 @@ public final class Overviews {
                         "from_date", "from_date is at most " + FROM_DATE_DISTANCE_DAYS_MAX + " days from today"));
     }
 
-    private static Result<Scope> findPlace(LibraryState state, Call call, Scope scope) {
+    private static Scope findPlace(LibraryState state, Call call, Scope scope) {
         String group =
                 scope.group().isEmpty() ? User.groupOf(state.user(call.actor().user())) : scope.group();
-        return Result.of(state.places().find(scope.of(group)), Refusal.BRANCH_UNKNOWN)
-                .flatMap(place -> Result.of(
-                        Optional.of(place).filter(found -> state.hasPlace(found.of(""))), Refusal.AREA_UNKNOWN));
+        Scope place =
+                state.places().find(scope.of(group)).orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
+        if (!state.hasPlace(place.of(""))) {
+            throw new FailureException(Refusal.AREA_UNKNOWN);
+        }
+        return place;
     }
 
     private UserState readUserState(LibraryState state, NoticeList.Reader reader, Query query) {
@@ -220,11 +219,9 @@ public final class Overviews {
                 : Stream.concat(requested, reservedAreas.stream()).toList();
     }
 
-    private CompletableFuture<Result<Optional<List<PersonalNotice>>>> loadNotices(Call call, Result<UserState> read) {
-        return read.then(user -> notices.tryLoad(user.reader())
-                .thenCompose(isLoaded -> isLoaded
-                        ? notices.list(call, read.map(any -> Optional.of(user.reader())), NoticeList.LISTED_MAX)
-                                .thenApply(result -> result.map(Optional::of))
-                        : CompletableFuture.completedFuture(read.map(any -> Optional.empty()))));
+    private Optional<List<PersonalNotice>> loadNotices(Call call, NoticeList.Reader reader) {
+        return notices.tryLoad(reader)
+                ? Optional.of(notices.list(call, Optional.of(reader), NoticeList.LISTED_MAX))
+                : Optional.empty();
     }
 }

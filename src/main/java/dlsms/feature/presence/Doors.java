@@ -13,12 +13,11 @@ import dlsms.core.rules.presence.DoorAccess;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,27 +38,23 @@ final class Doors {
 
     private record AccessCheck(DeviceKeys.RoomDevice lock, Optional<User> holder, DoorAccess access) {}
 
-    CompletableFuture<Result<DoorAccess.Reason>> open(Call call, String key, String card) {
-        // A check-in is refused if the reservation has changed since the read. In that case, read again and retry once.
-        return checkAccess(call, key, card)
-                .thenCompose(read -> read.then(accessCheck -> checkIn(call, accessCheck)
-                        .thenCompose(result -> isRefused(result)
-                                ? retry(call, key, card)
-                                : CompletableFuture.completedFuture(result))));
+    DoorAccess.Reason open(Call call, String key, String card) {
+        Inputs.check(Inputs.required(TextRule.CARD, card));
+        AccessCheck accessCheck = checkAccess(call, key, card);
+        try {
+            return checkIn(call, accessCheck);
+        } catch (FailureException e) {
+            if (!(e.failure() instanceof Failure.Rejected)) {
+                throw e;
+            }
+            // The reservation has changed since the read, so read again and retry once.
+            return checkIn(call, checkAccess(call, key, card));
+        }
     }
 
-    private CompletableFuture<Result<DoorAccess.Reason>> retry(Call call, String key, String card) {
-        return checkAccess(call, key, card).thenCompose(read -> read.then(accessCheck -> checkIn(call, accessCheck)));
-    }
-
-    private static boolean isRefused(Result<?> result) {
-        return result instanceof Result.Failed<?> failed && failed.failure() instanceof Failure.Rejected;
-    }
-
-    private CompletableFuture<Result<AccessCheck>> checkAccess(Call call, String key, String card) {
-        return Inputs.check(Inputs.required(TextRule.CARD, card))
-                .then(valid -> gateway.read(call, state -> checkAccess(state, key, card)))
-                .thenApply(result -> result.flatMap(accessCheck -> Result.of(accessCheck, Refusal.DEVICE_KEY_INVALID)));
+    private AccessCheck checkAccess(Call call, String key, String card) {
+        return gateway.read(call, state -> checkAccess(state, key, card))
+                .orElseThrow(() -> new FailureException(Refusal.DEVICE_KEY_INVALID));
     }
 
     private Optional<AccessCheck> checkAccess(LibraryState state, String key, String card) {
@@ -75,19 +70,17 @@ final class Doors {
      * Checks in the room's reservation if necessary. The command runs as the card's holder, so it is refused if the
      * holder was removed from the guest list after the access check.
      */
-    private CompletableFuture<Result<DoorAccess.Reason>> checkIn(Call call, AccessCheck accessCheck) {
+    private DoorAccess.Reason checkIn(Call call, AccessCheck accessCheck) {
         DoorAccess access = accessCheck.access();
-        if (access.toCheckIn().isEmpty()) {
-            return CompletableFuture.completedFuture(Result.ok(access.reason()));
-        }
-        User holder = accessCheck.holder().orElseThrow();
-        var command = new LibraryCommand.CheckIn(access.toCheckIn().orElseThrow(), Optional.of(Proof.GATE));
-        return gateway.propose(call.withActor(new Actor(holder.id(), Role.STUDENT, holder.name())), command, answer -> {
+        if (access.toCheckIn().isPresent()) {
+            User holder = accessCheck.holder().orElseThrow();
+            var command = new LibraryCommand.CheckIn(access.toCheckIn().get(), Optional.of(Proof.GATE));
+            gateway.propose(call.withActor(new Actor(holder.id(), Role.STUDENT, holder.name())), command);
             LOG.info(
                     "event=door-checked-in user={} seat={}",
                     accessCheck.lock().account().id(),
                     accessCheck.lock().room().value());
-            return access.reason();
-        });
+        }
+        return access.reason();
     }
 }

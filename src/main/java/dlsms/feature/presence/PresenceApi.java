@@ -5,8 +5,10 @@ import com.google.protobuf.ByteString;
 import dlsms.core.codec.NamedFieldCodec;
 import dlsms.core.model.PlaceNameField;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.rules.presence.DoorAccess;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.ApiKeys;
 import dlsms.feature.reservations.ReservationProtos;
@@ -16,7 +18,6 @@ import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -46,8 +47,6 @@ import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Implements the gRPC service dlsms.v1.PresenceService. */
 public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
@@ -78,169 +77,163 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     public void createDeviceKey(CreateDeviceKeyRequest request, StreamObserver<DeviceKey> to) {
         Instant expiresAt =
                 gateway.now().plus(ApiKeys.lifetime(request.getDays())).truncatedTo(ChronoUnit.SECONDS);
-        Replies.send(
-                to,
-                incoming -> parseKind(request)
-                        .then(kind -> kind.belongsToRoom()
-                                ? createRoomKey(incoming, request, kind, expiresAt)
-                                : createPlaceKey(incoming, request, kind, expiresAt)),
-                key -> key.setExpireTime(Convert.timestamp(expiresAt)).build());
+        Replies.send(to, incoming -> {
+            DeviceKeys.Kind kind = parseKind(request);
+            DeviceKey.Builder key = kind.belongsToRoom()
+                    ? createRoomKey(incoming, request, kind, expiresAt)
+                    : createPlaceKey(incoming, request, kind, expiresAt);
+            return key.setExpireTime(Convert.timestamp(expiresAt)).build();
+        });
     }
 
-    private CompletableFuture<Result<DeviceKey.Builder>> createPlaceKey(
+    private DeviceKey.Builder createPlaceKey(
             CallContext incoming, CreateDeviceKeyRequest request, DeviceKeys.Kind kind, Instant expiresAt) {
-        return Inputs.check(Inputs.require(
-                        request.getSeatId() == 0, "seat_id", "seat_id is only for a door lock or a calendar"))
-                .then(valid -> screens.resolvePlace(incoming.read(), new Scope(request.getBranch(), request.getArea())))
-                .thenCompose(result -> result.then(place -> createKey(
-                        incoming,
-                        request,
-                        account -> screens.createKey(new DeviceKeys.Device(kind, account, place, expiresAt)))));
+        Inputs.check(
+                Inputs.require(request.getSeatId() == 0, "seat_id", "seat_id is only for a door lock or a calendar"));
+        Scope place = screens.resolvePlace(incoming.read(), new Scope(request.getBranch(), request.getArea()));
+        User account = findOrCreateAccount(incoming, request);
+        String key = screens.createKey(new DeviceKeys.Device(kind, account, place, expiresAt));
+        return DeviceKey.newBuilder().setUserId(account.number()).setKey(key);
     }
 
-    private CompletableFuture<Result<DeviceKey.Builder>> createRoomKey(
+    private DeviceKey.Builder createRoomKey(
             CallContext incoming, CreateDeviceKeyRequest request, DeviceKeys.Kind kind, Instant expiresAt) {
         Call call = incoming.read();
-        return roomKeys.findRoom(call, new Scope(request.getBranch(), request.getArea()), request.getSeatId())
-                .thenCompose(result -> result.then(room -> createKey(
-                        incoming,
-                        request,
-                        account ->
-                                roomKeys.create(call, new DeviceKeys.RoomDevice(kind, account, room.id(), expiresAt)))))
-                .thenApply(result -> result.map(
-                        key -> kind.isCalendar() ? key.setCalendarPath(RoomCalendars.path(key.getKey())) : key));
+        Seat room = roomKeys.findRoom(call, new Scope(request.getBranch(), request.getArea()), request.getSeatId());
+        User account = findOrCreateAccount(incoming, request);
+        String key = roomKeys.create(call, new DeviceKeys.RoomDevice(kind, account, room.id(), expiresAt));
+        var message = DeviceKey.newBuilder().setUserId(account.number()).setKey(key);
+        return kind.isCalendar() ? message.setCalendarPath(RoomCalendars.path(key)) : message;
     }
 
-    private CompletableFuture<Result<DeviceKey.Builder>> createKey(
-            CallContext incoming, CreateDeviceKeyRequest request, Function<User, String> signer) {
-        return incoming.requireRecentSignIn()
-                .then(recent -> apiKeys.findOrCreateDeviceAccount(
-                        incoming.call(""),
-                        incoming.responsibleUser(),
-                        request.getName(),
-                        request.getKind().name(),
-                        request.getDays()))
-                .thenApply(result -> result.map(account ->
-                        DeviceKey.newBuilder().setUserId(account.number()).setKey(signer.apply(account))));
+    private User findOrCreateAccount(CallContext incoming, CreateDeviceKeyRequest request) {
+        incoming.requireRecentSignIn();
+        return apiKeys.findOrCreateDeviceAccount(
+                incoming.call(""),
+                incoming.responsibleUser(),
+                request.getName(),
+                request.getKind().name(),
+                request.getDays());
     }
 
-    private static Result<DeviceKeys.Kind> parseKind(CreateDeviceKeyRequest request) {
+    private static DeviceKeys.Kind parseKind(CreateDeviceKeyRequest request) {
         return switch (request.getKind()) {
-            case SCREEN -> Result.ok(DeviceKeys.Kind.SCREEN);
-            case GATE ->
-                request.getArea().isEmpty()
-                        ? Result.ok(DeviceKeys.Kind.GATE)
-                        : Convert.badValue("area", "area must be empty: a gate belongs to a whole branch");
-            case DOOR -> Result.ok(DeviceKeys.Kind.DOOR);
-            case CALENDAR -> Result.ok(DeviceKeys.Kind.CALENDAR);
-            case CALENDAR_WITH_NAMES -> Result.ok(DeviceKeys.Kind.CALENDAR_WITH_NAMES);
+            case SCREEN -> DeviceKeys.Kind.SCREEN;
+            case GATE -> {
+                if (!request.getArea().isEmpty()) {
+                    throw Inputs.badValue("area", "area must be empty: a gate belongs to a whole branch");
+                }
+                yield DeviceKeys.Kind.GATE;
+            }
+            case DOOR -> DeviceKeys.Kind.DOOR;
+            case CALENDAR -> DeviceKeys.Kind.CALENDAR;
+            case CALENDAR_WITH_NAMES -> DeviceKeys.Kind.CALENDAR_WITH_NAMES;
             case KIND_UNSPECIFIED, UNRECOGNIZED ->
-                Convert.badValue("kind", "kind must be SCREEN or GATE, or one of DOOR, CALENDAR, CALENDAR_WITH_NAMES");
+                throw Inputs.badValue(
+                        "kind", "kind must be SCREEN or GATE, or one of DOOR, CALENDAR, CALENDAR_WITH_NAMES");
         };
     }
 
     @Override
     public void getScreenCode(GetScreenCodeRequest request, StreamObserver<ScreenCode> to) {
-        Replies.send(
-                to,
-                incoming -> screens.code(incoming.read(), request.getKey()),
-                code -> ScreenCode.newBuilder()
-                        .setBranch(code.screen().place().branch())
-                        .setArea(code.screen().place().area())
-                        .setDigits(code.digits())
-                        .setScanCode(code.scanCode())
-                        .setChangeMillis((int) code.timeUntilChange().toMillis())
-                        .setKeyExpireTime(Convert.timestamp(code.screen().expiresAt()))
-                        .build());
+        Replies.send(to, incoming -> {
+            Screens.Code code = screens.code(incoming.read(), request.getKey());
+            return ScreenCode.newBuilder()
+                    .setBranch(code.screen().place().branch())
+                    .setArea(code.screen().place().area())
+                    .setDigits(code.digits())
+                    .setScanCode(code.scanCode())
+                    .setChangeMillis((int) code.timeUntilChange().toMillis())
+                    .setKeyExpireTime(Convert.timestamp(code.screen().expiresAt()))
+                    .build();
+        });
     }
 
     @Override
     public void scanCode(ScanCodeRequest request, StreamObserver<ScanTicket> to) {
-        Replies.send(
-                to,
-                incoming -> screens.scan(incoming.read(), request.getCode()),
-                ticket -> ScanTicket.newBuilder()
-                        .setTicket(ticket.text())
-                        .setBranch(ticket.place().branch())
-                        .setArea(ticket.place().area())
-                        .setExpireTime(Convert.timestamp(ticket.expiresAt()))
-                        .build());
+        Replies.send(to, incoming -> {
+            Screens.Ticket ticket = screens.scan(incoming.read(), request.getCode());
+            return ScanTicket.newBuilder()
+                    .setTicket(ticket.text())
+                    .setBranch(ticket.place().branch())
+                    .setArea(ticket.place().area())
+                    .setExpireTime(Convert.timestamp(ticket.expiresAt()))
+                    .build();
+        });
     }
 
     @Override
     public void arrive(ArriveRequest request, StreamObserver<ArriveResponse> to) {
-        Replies.send(
-                to,
-                incoming -> screens.arrive(incoming.callWithInputHash(request), request.getTicket())
-                        .thenApply(result -> result.map(arrived -> arrived.stream()
-                                .map(each -> ReservationProtos.forCaller(
-                                        each, incoming.read().actor()))
-                                .toList())),
-                arrived ->
-                        ArriveResponse.newBuilder().addAllReservations(arrived).build());
+        Replies.send(to, incoming -> {
+            Call call = incoming.callWithInputHash(request);
+            var response = ArriveResponse.newBuilder();
+            for (Reservations.Detail arrived : screens.arrive(call, request.getTicket())) {
+                response.addReservations(ReservationProtos.forCaller(arrived, call.actor()));
+            }
+            return response.build();
+        });
     }
 
     @Override
     public void reportPassage(ReportPassageRequest request, StreamObserver<ReportPassageResponse> to) {
-        Result<Boolean> entered = switch (request.getDirection()) {
-            case IN -> Result.ok(true);
-            case OUT -> Result.ok(false);
-            case DIRECTION_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("direction", "direction must be IN or OUT");
-        };
-        Replies.send(
-                to,
-                incoming -> entered.flatMap(isIn -> Convert.instant("time", request.getTime())
-                                .map(time ->
-                                        new Gates.PassageReport(request.getCard(), time, request.getNumber(), isIn)))
-                        .then(report -> gates.recordPassage(incoming.call(""), request.getKey(), report)),
-                effect -> ReportPassageResponse.newBuilder()
-                        .setEffect(ReportPassageResponse.Effect.valueOf(effect.name()))
-                        .build());
+        Replies.send(to, incoming -> {
+            boolean entered = switch (request.getDirection()) {
+                case IN -> true;
+                case OUT -> false;
+                case DIRECTION_UNSPECIFIED, UNRECOGNIZED ->
+                    throw Inputs.badValue("direction", "direction must be IN or OUT");
+            };
+            Instant time = Convert.instant("time", request.getTime());
+            var report = new Gates.PassageReport(request.getCard(), time, request.getNumber(), entered);
+            Gates.Effect effect = gates.recordPassage(incoming.call(""), request.getKey(), report);
+            return ReportPassageResponse.newBuilder()
+                    .setEffect(ReportPassageResponse.Effect.valueOf(effect.name()))
+                    .build();
+        });
     }
 
     @Override
     public void openDoor(OpenDoorRequest request, StreamObserver<OpenDoorResponse> to) {
-        Replies.send(
-                to,
-                incoming -> doors.open(incoming.call(""), request.getKey(), request.getCard()),
-                reason -> OpenDoorResponse.newBuilder()
-                        .setOpen(reason.grantsAccess())
-                        .setReason(OpenDoorResponse.Reason.valueOf(reason.name()))
-                        .build());
+        Replies.send(to, incoming -> {
+            DoorAccess.Reason reason = doors.open(incoming.call(""), request.getKey(), request.getCard());
+            return OpenDoorResponse.newBuilder()
+                    .setOpen(reason.grantsAccess())
+                    .setReason(OpenDoorResponse.Reason.valueOf(reason.name()))
+                    .build();
+        });
     }
 
     @Override
     public void getRoomCalendar(GetRoomCalendarRequest request, StreamObserver<HttpBody> to) {
-        Replies.send(
-                to,
-                incoming -> calendars.read(incoming.read(), request.getAddress(), request.getLanguage()),
-                file -> HttpBody.newBuilder()
-                        .setContentType("text/calendar; charset=utf-8")
-                        .setData(ByteString.copyFrom(file))
-                        .build());
+        Replies.send(to, incoming -> {
+            byte[] file = calendars.read(incoming.read(), request.getAddress(), request.getLanguage());
+            return HttpBody.newBuilder()
+                    .setContentType("text/calendar; charset=utf-8")
+                    .setData(ByteString.copyFrom(file))
+                    .build();
+        });
     }
 
     @Override
     public void reportEmptySeat(ReportEmptySeatRequest request, StreamObserver<EmptySeatReport> to) {
         var seat = new SeatId(request.getSeatId());
-        Replies.send(
-                to,
-                incoming -> reservations.reportEmpty(incoming.call(""), seat, request.getCode()),
-                releaseTime -> EmptySeatReport.newBuilder()
-                        .setReleaseTime(Convert.timestamp(releaseTime))
-                        .build());
+        Replies.send(to, incoming -> {
+            Instant releaseTime = reservations.reportEmpty(incoming.call(""), seat, request.getCode());
+            return EmptySeatReport.newBuilder()
+                    .setReleaseTime(Convert.timestamp(releaseTime))
+                    .build();
+        });
     }
 
     @Override
     public void getPresenceStatus(GetPresenceStatusRequest request, StreamObserver<PresenceStatus> to) {
-        String address = CallContext.current().origin().addressText();
-        Replies.send(
-                to,
-                incoming -> screens.status(incoming.read(), request.getBranch()),
-                areas -> PresenceStatus.newBuilder()
-                        .setCallerAddress(address)
-                        .addAllAreas(areas.stream().map(PresenceApi::toProto).toList())
-                        .build());
+        Replies.send(to, incoming -> {
+            List<Screens.AreaStatus> areas = screens.status(incoming.read(), request.getBranch());
+            return PresenceStatus.newBuilder()
+                    .setCallerAddress(incoming.origin().addressText())
+                    .addAllAreas(areas.stream().map(PresenceApi::toProto).toList())
+                    .build();
+        });
     }
 
     private static AreaPresence toProto(Screens.AreaStatus area) {
@@ -255,12 +248,10 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
 
     @Override
     public void getFreeSeats(GetFreeSeatsRequest request, StreamObserver<FreeSeats> to) {
-        Replies.send(
-                to,
-                incoming -> freeSeats.currentCounts(),
-                branches -> FreeSeats.newBuilder()
-                        .addAllBranches(toProtos(branches))
-                        .build());
+        Replies.send(to, incoming -> {
+            List<FreePlace> branches = toProtos(freeSeats.currentCounts(incoming.read()));
+            return FreeSeats.newBuilder().addAllBranches(branches).build();
+        });
     }
 
     private static List<FreePlace> toProtos(List<dlsms.feature.seats.FreeSeats.PlaceCounts> places) {

@@ -7,10 +7,9 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.TextRule;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,19 +27,18 @@ final class RoomKeys {
     }
 
     /** Finds the room for which a device key is being created. */
-    CompletableFuture<Result<Seat>> findRoom(Call call, Scope place, int seat) {
-        return Inputs.check(
-                        Inputs.required(TextRule.BRANCH, place.branch()),
-                        Inputs.require(
-                                place.area().isEmpty(), "area", "area must be empty: this key belongs to a room"),
-                        Inputs.require(seat > 0, "seat_id", "seat_id must be the number of the room"))
-                .then(valid -> gateway.readBranch(
-                        call,
-                        place.branch(),
-                        (state, branch) -> state.seat(new SeatId(seat))
-                                .filter(room -> room.branch().equals(branch)
-                                        && !room.details().retired())))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.SEAT_UNKNOWN)));
+    Seat findRoom(Call call, Scope place, int seat) {
+        Inputs.check(
+                Inputs.required(TextRule.BRANCH, place.branch()),
+                Inputs.require(place.area().isEmpty(), "area", "area must be empty: this key belongs to a room"),
+                Inputs.require(seat > 0, "seat_id", "seat_id must be the number of the room"));
+        return gateway.readBranch(
+                call,
+                place.branch(),
+                (state, branch) -> state.seat(new SeatId(seat))
+                        .filter(room ->
+                                room.branch().equals(branch) && !room.details().retired())
+                        .orElseThrow(() -> new FailureException(Refusal.SEAT_UNKNOWN)));
     }
 
     String create(Call call, DeviceKeys.RoomDevice device) {

@@ -5,11 +5,11 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.statemachine.PresenceTracker;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -17,13 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Waives the check-in code in areas whose screens are off, so that nobody loses a seat because of a broken screen. Acts
- * only on the leader. Confined to the thread that calls {@link #checkScreens}.
+ * only on the leader. Only one thread may call {@link #checkScreens}.
  */
 public final class ScreenMonitor {
 
@@ -35,9 +34,9 @@ public final class ScreenMonitor {
     private final Gateway gateway;
 
     // For each area, the time at which this node first noticed that the area needs a screen. SCREEN_TIMEOUT counts from
-    // this time or from the screen's last heartbeat, whichever is later.
+    // this time or from the screen's last heartbeat, whichever is later. Only the running check may access it.
     private final Map<Scope, Instant> screenNeededSince = new HashMap<>();
-    private CompletableFuture<Result<Areas>> pendingRead = new CompletableFuture<>();
+    private volatile boolean isChecking;
     private Instant lastReadAt = Instant.EPOCH;
 
     public ScreenMonitor(Gateway gateway) {
@@ -47,21 +46,30 @@ public final class ScreenMonitor {
     /** @param requiringCode the areas in which some users need a code to check in today */
     private record Areas(Set<Scope> requiringCode, Set<Scope> withCodeWaived) {}
 
-    /** Acts on the result of the previous read of the state, and starts the next read when due. Never blocks. */
+    /** Starts a check if one is due and the previous one has ended. Never blocks. */
     public void checkScreens() {
         PresenceTracker presence = gateway.machine().presenceTracker();
         Instant now = gateway.now();
         if (!gateway.node().isLeader() || !presence.isProofRuleSet() && presence.offlineAreaCount() == 0) {
-            pendingRead = new CompletableFuture<>();
             return;
         }
-        if (pendingRead.getNow(null) instanceof Result.Ok<Areas>(Areas areas, var ignored)) {
-            pendingRead = new CompletableFuture<>();
-            updateWaivers(areas, now);
-        }
-        if (Duration.between(lastReadAt, now).abs().compareTo(CHECK_INTERVAL) >= 0) {
+        if (!isChecking && Duration.between(lastReadAt, now).abs().compareTo(CHECK_INTERVAL) >= 0) {
             lastReadAt = now;
-            pendingRead = gateway.read(Call.bySystem("", TIMEOUT), state -> readAreas(state, now));
+            isChecking = true;
+            Blocking.start(() -> check(now));
+        }
+    }
+
+    private void check(Instant now) {
+        try {
+            Areas areas = gateway.read(Call.bySystem("", TIMEOUT), state -> readAreas(state, now));
+            if (gateway.node().isLeader()) {
+                updateWaivers(areas, gateway.now());
+            }
+        } catch (FailureException _) {
+            // The next check reads again.
+        } finally {
+            isChecking = false;
         }
     }
 
@@ -95,8 +103,14 @@ public final class ScreenMonitor {
                 .forEach(area -> propose(new PresenceCommand.SeeScreen(area)));
     }
 
-    /** Proposes a command without waiting. If it fails, a later check proposes it again. */
+    /** Proposes a command without waiting. */
     private void propose(LibraryCommand command) {
-        gateway.propose(Call.bySystem("", TIMEOUT), command, CommandAnswer::outcome);
+        Blocking.start(() -> {
+            try {
+                gateway.propose(Call.bySystem("", TIMEOUT), command);
+            } catch (FailureException _) {
+                // A later check proposes it again.
+            }
+        });
     }
 }

@@ -12,21 +12,20 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.reservations.PresenceProofs;
 import dlsms.feature.reservations.Reservations;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.integration.auth.PresenceCodes;
 import dlsms.net.gate.CallerAddress;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,17 +70,15 @@ public final class Screens {
             Optional<Instant> suspendedSince) {}
 
     /** Returns the stored spelling of a branch or area for a device. Fails if the place is unknown or has no seats. */
-    public CompletableFuture<Result<Scope>> resolvePlace(Call call, Scope input) {
-        return Inputs.check(Inputs.required(TextRule.BRANCH, input.branch()), Inputs.place(input))
-                .then(valid -> gateway.read(
-                        call,
-                        state -> Result.of(state.places().find(input), Refusal.BRANCH_UNKNOWN)
-                                .flatMap(place -> Result.of(
-                                        state.seats().stream().anyMatch(place::contains)
-                                                ? Optional.of(place)
-                                                : Optional.<Scope>empty(),
-                                        Refusal.AREA_UNKNOWN))))
-                .thenApply(result -> result.flatMap(found -> found));
+    public Scope resolvePlace(Call call, Scope input) {
+        Inputs.check(Inputs.required(TextRule.BRANCH, input.branch()), Inputs.place(input));
+        return gateway.read(call, state -> {
+            Scope place = state.places().find(input).orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
+            if (state.seats().stream().noneMatch(place::contains)) {
+                throw new FailureException(Refusal.AREA_UNKNOWN);
+            }
+            return place;
+        });
     }
 
     /** Returns the key of a screen or a gate. */
@@ -89,19 +86,13 @@ public final class Screens {
         return keys.issue(device);
     }
 
-    public CompletableFuture<Result<Code>> code(Call call, String key) {
-        return gateway.read(
-                        call,
-                        state -> keys.read(key, DeviceKeys.Kind.SCREEN, state::user, gateway.now())
-                                .map(screen -> {
-                                    recordHeartbeat(screen, state);
-                                    return screen;
-                                }))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
-                        .map(this::code));
-    }
-
-    private Code code(DeviceKeys.Device screen) {
+    public Code code(Call call, String key) {
+        DeviceKeys.Device screen = gateway.read(call, state -> {
+            DeviceKeys.Device found = keys.read(key, DeviceKeys.Kind.SCREEN, state::user, gateway.now())
+                    .orElseThrow(() -> new FailureException(Refusal.DEVICE_KEY_INVALID));
+            recordHeartbeat(found, state);
+            return found;
+        });
         Instant now = gateway.now();
         return new Code(
                 screen,
@@ -110,7 +101,7 @@ public final class Screens {
                 PresenceCodes.timeToNextCode(now));
     }
 
-    /** Records that the screen is on, without waiting for the write. If it fails, the screen's next call retries. */
+    /** Records that the screen is on. Runs on the main loop, so it doesn't wait for the write. */
     private void recordHeartbeat(DeviceKeys.Device screen, LibraryState state) {
         Scope place = screen.place();
         boolean wasOff = state.places().areasWithScreensOffline().stream().anyMatch(place::encloses);
@@ -123,62 +114,60 @@ public final class Screens {
             LOG.info("event=presence-resumed branch=\"{}\" area=\"{}\"", place.branch(), place.area());
         }
         if (wasOff || !isRecentlySeen) {
-            Call heartbeatCall = Call.bySystem("", HEARTBEAT_INTERVAL).withActor(Gates.actor(screen));
-            gateway.runAsync(
-                    () -> gateway.propose(heartbeatCall, new PresenceCommand.SeeScreen(place), CommandAnswer::outcome));
+            Blocking.start(() -> proposeHeartbeat(screen));
         }
     }
 
-    public CompletableFuture<Result<Ticket>> scan(Call call, String code) {
+    private void proposeHeartbeat(DeviceKeys.Device screen) {
+        Call call = Call.bySystem("", HEARTBEAT_INTERVAL).withActor(Gates.actor(screen));
+        try {
+            gateway.propose(call, new PresenceCommand.SeeScreen(screen.place()));
+        } catch (FailureException _) {
+            // The screen's next call retries.
+        }
+    }
+
+    public Ticket scan(Call call, String code) {
         // An uninitialized cluster has no secret to verify codes with.
-        return gateway.read(call, state -> state.cluster().isPresent())
-                .thenApply(result -> result.flatMap(isInitialized -> PresenceProofs.requireValid(
-                                isInitialized
-                                        ? codes.checkScanned(code, gateway.now())
-                                        : new PresenceCodes.CheckResult.Wrong()))
-                        .map(scan -> new Ticket(
-                                codes.issueTicket(scan, call.address()),
-                                scan.place(),
-                                scan.seenAt().plus(PresenceCodes.TICKET_LIFETIME))));
+        boolean isInitialized = gateway.read(call, state -> state.cluster().isPresent());
+        if (!isInitialized) {
+            throw new FailureException(Refusal.CODE_WRONG);
+        }
+        PresenceCodes.CheckResult.Valid scan = PresenceProofs.requireValid(codes.checkScanned(code, gateway.now()));
+        return new Ticket(
+                codes.issueTicket(scan, call.address()),
+                scan.place(),
+                scan.seenAt().plus(PresenceCodes.TICKET_LIFETIME));
     }
 
     /** Checks the caller in for the reservations that were due when they scanned the screen. */
-    public CompletableFuture<Result<List<Reservations.Detail>>> arrive(Call call, String ticket) {
-        UserId user = call.actor().user();
-        CompletableFuture<Result<List<Reservation>>> attempt = PresenceProofs.requireValid(
-                        codes.checkTicket(ticket, call.address(), gateway.now()))
-                .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
-                        .thenCompose(read -> read.then(liveReservations -> arrive(call, scan, liveReservations))));
-        return gateway.orOriginalOutcome(
-                        call,
-                        attempt,
-                        first -> CompletableFuture.completedFuture(
-                                first.map(outcome -> ((Outcome.ReservedSeveral) outcome).reservations())))
-                .thenCompose(arrived -> gateway.readAfterWrite(
-                        call,
-                        arrived,
-                        (state, all) -> all.stream()
-                                .map(each -> Reservations.detail(state, each))
-                                .toList()));
+    public List<Reservations.Detail> arrive(Call call, String ticket) {
+        Outcome.ReservedSeveral arrived = gateway.orOriginalOutcome(
+                call, () -> proposeArrival(call, ticket), Outcome.ReservedSeveral.class::cast);
+        return gateway.read(
+                call.withLocalRead(),
+                state -> arrived.reservations().stream()
+                        .map(each -> Reservations.detail(state, each))
+                        .toList());
     }
 
-    private CompletableFuture<Result<List<Reservation>>> arrive(
-            Call call, PresenceCodes.CheckResult.Valid scan, List<Reservation> liveReservations) {
+    private Outcome.ReservedSeveral proposeArrival(Call call, String ticket) {
         UserId user = call.actor().user();
-        return gateway.runAsync(() -> PresenceProofs.recentReservations(gateway, user, liveReservations, scan.seenAt()))
-                .thenCompose(recentReservations -> {
-                    var command = new PresenceCommand.Arrive(
-                            user,
-                            scan.place(),
-                            scan.seenAt(),
-                            recentReservations.stream().map(Reservation::id).toList());
-                    return gateway.propose(
-                            call, command, Outcome.ReservedSeveral.class, Outcome.ReservedSeveral::reservations);
-                });
+        PresenceCodes.CheckResult.Valid scan =
+                PresenceProofs.requireValid(codes.checkTicket(ticket, call.address(), gateway.now()));
+        List<Reservation> live = gateway.read(call, state -> state.reservationsOf(user));
+        List<Reservation> recent =
+                Blocking.compute(() -> PresenceProofs.recentReservations(gateway, user, live, scan.seenAt()));
+        var command = new PresenceCommand.Arrive(
+                user,
+                scan.place(),
+                scan.seenAt(),
+                recent.stream().map(Reservation::id).toList());
+        return gateway.propose(call, command, Outcome.ReservedSeveral.class);
     }
 
     /** Returns the presence status of each area of a branch, ordered by area id. */
-    public CompletableFuture<Result<List<AreaStatus>>> status(Call call, String branch) {
+    public List<AreaStatus> status(Call call, String branch) {
         return gateway.readBranch(
                 call,
                 branch,

@@ -2,19 +2,17 @@ package dlsms.feature.privacy;
 
 import dlsms.core.model.command.NameRetentionCommand;
 import dlsms.core.model.value.Slot;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.statemachine.ExpiredDataSearch;
 import dlsms.core.statemachine.HistoryReader;
 import dlsms.feature.notices.NoticeList;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import dlsms.threads.Threads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -78,10 +76,11 @@ public final class NameSweeper implements AutoCloseable {
             }
             notices.evictExpired();
             if (gateway.node().isLeader() && isSweepDue(cutoff.get())) {
-                joinOrAbort(gateway.read(systemCall(), state -> ExpiredDataSearch.SearchInput.of(state, gateway.now())))
+                gateway.read(systemCall(), state -> ExpiredDataSearch.SearchInput.of(state, gateway.now()))
                         .ifPresent(this::sweep);
             }
-        } catch (SweepAborted e) {
+        } catch (FailureException e) {
+            // A command has failed, for example after a leader change. The next sweep starts from the beginning.
             search = new ExpiredDataSearch(gateway.machine());
             LOG.debug("event=sweep-failed {}", e.getMessage());
         } catch (RuntimeException e) {
@@ -122,8 +121,7 @@ public final class NameSweeper implements AutoCloseable {
     private void sweep(ExpiredDataSearch.SearchInput input) {
         List<NameRetentionCommand.Wait> waits =
                 notices.unrecordedWaitingTimes(gateway.appliedIndex(), new Slot(Instant.EPOCH, input.cutoff()));
-        search.run(
-                input, waits, command -> joinOrAbort(gateway.propose(systemCall(), command, CommandAnswer::outcome)));
+        search.run(input, waits, command -> gateway.propose(systemCall(), command));
         // Each command computes its own cutoff from the timestamp of its log entry. If that cutoff was earlier than
         // input.cutoff(), some expired names were not removed, so search again.
         if (gateway.machine().history().nameRetention().droppedBefore().isBefore(input.cutoff())) {
@@ -136,23 +134,5 @@ public final class NameSweeper implements AutoCloseable {
 
     private static Call systemCall() {
         return Call.bySystem("", COMMAND_TIMEOUT);
-    }
-
-    private static <R> R joinOrAbort(CompletableFuture<Result<R>> answer) {
-        Result<R> result = answer.join();
-        if (result instanceof Result.Ok<R> ok) {
-            return ok.value();
-        }
-        throw new SweepAborted(result.toString());
-    }
-
-    /** Thrown if a command fails, for example after a leader change. The next sweep starts from the beginning. */
-    private static final class SweepAborted extends RuntimeException {
-
-        private static final long serialVersionUID = 1;
-
-        SweepAborted(String message) {
-            super(message);
-        }
     }
 }

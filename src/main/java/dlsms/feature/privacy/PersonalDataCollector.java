@@ -18,17 +18,17 @@ import dlsms.feature.notices.NoticeList;
 import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.Waitlist;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -108,13 +108,17 @@ public final class PersonalDataCollector {
         return call.actor().rights().has(Permission.ADMINISTER) ? STAFF_SCAN_MAX : USER_SCAN_MAX;
     }
 
-    public CompletableFuture<Result<PersonalRecords>> collect(Call call, UserId user) {
-        return Inputs.check(Inputs.checkMayQueryUser(call, user))
-                .then(valid -> gateway.read(call, state -> readInMemory(state, user)))
-                .thenCompose(read -> read.flatMap(live -> Result.of(live, Refusal.ACCOUNT_UNKNOWN))
-                        .then(live -> gateway.runAsync(() -> scanReservations(user, live, scanLimitFor(call)))
-                                .thenCompose(scan ->
-                                        collectRemainingRecords(call.withLocalRead(read.index()), user, scan))));
+    public PersonalRecords collect(Call call, UserId user) {
+        Inputs.check(Inputs.checkMayQueryUser(call, user));
+        InMemoryData live = gateway.read(call, state -> readInMemory(state, user))
+                .orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
+        ScanResult scan = Blocking.compute(() -> scanReservations(user, live, scanLimitFor(call)));
+        Call localCall = call.withLocalRead();
+        List<PersonalNotice> receivedNotices = notices.list(localCall, user, NoticeList.CACHED_NOTICES_MAX);
+        return gateway.read(localCall, state -> {
+            User account = state.user(user).orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
+            return toRecords(state, account, scan, receivedNotices, loanRecords(state, call, user));
+        });
     }
 
     private static Optional<InMemoryData> readInMemory(LibraryState state, UserId user) {
@@ -140,17 +144,6 @@ public final class PersonalDataCollector {
             return false;
         });
         return new ScanResult(ownReservations, List.copyOf(invitations.values()), scannedCount.get() < scanMax);
-    }
-
-    private CompletableFuture<Result<PersonalRecords>> collectRemainingRecords(
-            Call call, UserId user, ScanResult scan) {
-        return notices.list(call, user, NoticeList.CACHED_NOTICES_MAX)
-                .thenCompose(result -> result.then(receivedNotices -> gateway.read(
-                        call,
-                        state -> state.user(user)
-                                .map(account -> toRecords(
-                                        state, account, scan, receivedNotices, loanRecords(state, call, user))))))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
     }
 
     private PersonalRecords toRecords(

@@ -6,9 +6,8 @@ import dlsms.core.model.value.UserId;
 import dlsms.feature.audit.AuditLog;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
 /** Exports one person's data from the nodes and from PostgreSQL. Thread-safe. */
@@ -38,31 +37,25 @@ public final class PersonalDataExports {
 
     public record Export(PersonalDataCollector.PersonalRecords records, AuditLog.PersonalRows audit) {}
 
-    public CompletableFuture<Result<Export>> export(Call call, UserId user) {
+    public Export export(Call call, UserId user) {
         Semaphore permits = call.actor().rights().has(Permission.ADMINISTER) ? staffPermits : userPermits;
-        return Inputs.check(Inputs.checkMayQueryUser(call, user)).then(valid -> {
-            if (!permits.tryAcquire()) {
-                return CompletableFuture.completedFuture(
-                        Result.failed(new Failure.Busy("personalFilesMax", RETRY_DELAY_MILLIS)));
-            }
-            return CompletableFuture.completedFuture(user)
-                    .thenCompose(any -> collect(call, user))
-                    .whenComplete((result, error) -> permits.release());
-        });
-    }
-
-    private CompletableFuture<Result<Export>> collect(Call call, UserId user) {
-        return collector
-                .collect(call, user)
-                .thenCompose(result -> result.then(found -> readAuditRows(call, found.user())
-                        .thenApply(audit -> new Result.Ok<>(new Export(found, audit), result.basis()))));
+        Inputs.check(Inputs.checkMayQueryUser(call, user));
+        if (!permits.tryAcquire()) {
+            throw new FailureException(new Failure.Busy("personalFilesMax", RETRY_DELAY_MILLIS));
+        }
+        try {
+            PersonalDataCollector.PersonalRecords records = collector.collect(call, user);
+            return new Export(records, readAuditRows(call, records.user()));
+        } finally {
+            permits.release();
+        }
     }
 
     /**
      * Returns the audit log rows about the user. If the user has been erased, the outbox is skipped, because the events
      * there still contain the user's name.
      */
-    private CompletableFuture<AuditLog.PersonalRows> readAuditRows(Call call, User user) {
+    private AuditLog.PersonalRows readAuditRows(Call call, User user) {
         return auditLog.findRowsAbout(
                 user.id(), user.isErased() ? 0 : PersonalDataCollector.scanLimitFor(call), AUDIT_ROWS_MAX);
     }

@@ -13,9 +13,7 @@ import dlsms.feature.cluster.Members;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
@@ -39,14 +37,10 @@ public record PersonalDataInventory(
 
     private static final String GATE_KEY = DeviceKeys.Kind.GATE.name();
 
-    public static CompletableFuture<Result<PersonalDataInventory>> read(Gateway gateway, Call call) {
-        return new Members(gateway)
-                .list()
-                .thenCompose(result -> result.then(view -> {
-                    List<String> nodes =
-                            view.members().stream().map(Members.Member::id).toList();
-                    return gateway.read(call, state -> of(state, nodes));
-                }));
+    public static PersonalDataInventory read(Gateway gateway, Call call) {
+        List<String> nodes = new Members(gateway)
+                .list().members().stream().map(Members.Member::id).toList();
+        return gateway.read(call, state -> of(state, nodes));
     }
 
     private static PersonalDataInventory of(LibraryState state, List<String> nodes) {

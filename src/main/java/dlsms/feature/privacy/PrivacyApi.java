@@ -1,11 +1,12 @@
 package dlsms.feature.privacy;
 
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.audit.AuditLog;
 import dlsms.feature.notices.NoticeList;
+import dlsms.service.Blocking;
 import dlsms.service.Exports;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.GetPersonalDataRequest;
 import dlsms.wire.v1.GetPrivacyRecordRequest;
@@ -14,8 +15,6 @@ import dlsms.wire.v1.PrivacyRecord;
 import dlsms.wire.v1.PrivacyServiceGrpc;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Implements the gRPC service dlsms.v1.PrivacyService. */
 public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase {
@@ -35,32 +34,19 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
 
     @Override
     public void getPersonalData(GetPersonalDataRequest request, StreamObserver<PersonalData> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                                incoming.read(),
-                                request.getUser(),
-                                user -> exports.export(incoming.read(), user)
-                                        .thenCompose(export ->
-                                                Exports.audit(gateway, incoming.read(), Optional.of(user), export)))
-                        .thenCompose(
-                                result -> buildAsync(result, export -> PersonalDataProtos.of(export, gateway.now()))),
-                data -> data);
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            PersonalDataExports.Export export = exports.export(incoming.read(), user);
+            Exports.audit(gateway, incoming.read(), Optional.of(user));
+            return Blocking.compute(() -> PersonalDataProtos.of(export, gateway.now()));
+        });
     }
 
     @Override
     public void getPrivacyRecord(GetPrivacyRecordRequest request, StreamObserver<PrivacyRecord> to) {
-        Replies.send(
-                to,
-                incoming -> PersonalDataInventory.read(gateway, incoming.read())
-                        .thenCompose(result -> buildAsync(
-                                result,
-                                inventory -> new PrivacyRecordProtos(installation, inventory).build(gateway.now()))),
-                record -> record);
-    }
-
-    /** Builds a response on another thread, because that takes too long for the I/O thread. */
-    private <T, R> CompletableFuture<Result<R>> buildAsync(Result<T> result, Function<T, R> converter) {
-        return gateway.runAsync(() -> result.map(converter));
+        Replies.send(to, incoming -> {
+            PersonalDataInventory inventory = PersonalDataInventory.read(gateway, incoming.read());
+            return Blocking.compute(() -> new PrivacyRecordProtos(installation, inventory).build(gateway.now()));
+        });
     }
 }

@@ -6,7 +6,7 @@ import dlsms.feature.imports.ImportApi;
 import dlsms.feature.loans.LoanCounts;
 import dlsms.feature.settings.OpeningHoursProtos;
 import dlsms.integration.language.Language;
-import dlsms.service.Result;
+import dlsms.service.Blocking;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.AreaReport;
@@ -37,11 +37,11 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
 
     @Override
     public void getBranchReport(GetBranchReportRequest request, StreamObserver<BranchReport> to) {
-        Replies.send(
-                to,
-                incoming -> parseDays(request.getFirstDay(), request.getLastDay())
-                        .then(days -> reports.build(incoming.read(), request.getBranch(), days)),
-                ReportApi::toProto);
+        Replies.send(to, incoming -> {
+            Reports.Days days = parseDays(request.getFirstDay(), request.getLastDay());
+            Reports.Report report = reports.build(incoming.read(), request.getBranch(), days);
+            return Blocking.compute(() -> toProto(report));
+        });
     }
 
     @Override
@@ -53,22 +53,22 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
             case LOANS -> ReportTable.LOANS;
             case HOURS, TABLE_UNSPECIFIED, UNRECOGNIZED -> ReportTable.HOURS;
         };
-        Replies.send(
-                to,
-                incoming -> parseDays(request.getFirstDay(), request.getLastDay())
-                        .then(days -> reports.build(incoming.read(), request.getBranch(), days)),
-                report -> {
-                    Language language = reports.language(request.getLanguage());
-                    return ImportApi.file(
-                            isExcel ? new ReportWorkbook(report, language).write(table) : table.toCsv(report, language),
-                            isExcel);
-                });
+        Replies.send(to, incoming -> {
+            Reports.Days days = parseDays(request.getFirstDay(), request.getLastDay());
+            Reports.Report report = reports.build(incoming.read(), request.getBranch(), days);
+            return Blocking.compute(() -> {
+                Language language = reports.language(request.getLanguage());
+                return ImportApi.file(
+                        isExcel ? new ReportWorkbook(report, language).write(table) : table.toCsv(report, language),
+                        isExcel);
+            });
+        });
     }
 
-    private static Result<Reports.Days> parseDays(String first, String last) {
-        return OpeningHoursProtos.parseOptionalDate("first_day", first)
-                .flatMap(from -> OpeningHoursProtos.parseOptionalDate("last_day", last)
-                        .map(until -> new Reports.Days(from, until)));
+    private static Reports.Days parseDays(String first, String last) {
+        return new Reports.Days(
+                OpeningHoursProtos.parseOptionalDate("first_day", first),
+                OpeningHoursProtos.parseOptionalDate("last_day", last));
     }
 
     private static BranchReport toProto(Reports.Report report) {

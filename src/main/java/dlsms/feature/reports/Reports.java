@@ -16,11 +16,11 @@ import dlsms.core.statemachine.HistoryReader;
 import dlsms.feature.loans.LoanCounts;
 import dlsms.feature.notices.NoticeList;
 import dlsms.integration.language.Language;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
-import dlsms.service.Failure;
 import dlsms.service.Gateway;
+import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
-import dlsms.service.Result;
 import dlsms.service.SearchText;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -31,7 +31,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -142,18 +141,17 @@ public final class Reports {
         return gateway.translations().choose(tag);
     }
 
-    public CompletableFuture<Result<Report>> build(Call call, String branch, Days days) {
-        return build(call, branch, days, RETRIES_MAX);
-    }
-
-    private CompletableFuture<Result<Report>> build(Call call, String branch, Days days, int retriesLeft) {
-        Instant now = gateway.now();
+    public Report build(Call call, String branch, Days days) {
         HistoryReader history = gateway.machine().history();
-        return gateway.readBranch(call, branch, (state, name) -> ReportInput.of(state, name, history.version(), now))
-                .thenCompose(result -> result.then(input -> gateway.runAsync(() -> computeReport(input, days, now))
-                        .thenCompose(report -> retriesLeft > 0 && history.version() != input.version()
-                                ? build(call, branch, days, retriesLeft - 1)
-                                : CompletableFuture.completedFuture(result.flatMap(any -> report)))));
+        for (int retries = 0; ; retries++) {
+            Instant now = gateway.now();
+            ReportInput input = gateway.readBranch(
+                    call, branch, (state, name) -> ReportInput.of(state, name, history.version(), now));
+            Report report = Blocking.compute(() -> computeReport(input, days, now));
+            if (history.version() == input.version() || retries == RETRIES_MAX) {
+                return report;
+            }
+        }
     }
 
     /**
@@ -201,16 +199,15 @@ public final class Reports {
         }
     }
 
-    private Result<Report> computeReport(ReportInput input, Days days, Instant now) {
+    private Report computeReport(ReportInput input, Days days, Instant now) {
         var branchHistory = new BranchHistory(input.present(), gateway.machine().history()::availabilityChanges);
         LocalDate last = days.last().orElseGet(() -> branchHistory.days("").day(now));
         LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_DEFAULT - 1L));
-        return first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)
-                ? Result.failed(Failure.Invalid.of(
-                        Failure.InvalidReason.BAD_VALUE,
-                        "first_day",
-                        "first_day is not after last_day, and at most " + DAYS_MAX + " days before it"))
-                : Result.ok(computeReport(new Period(input, branchHistory, first, last), now));
+        if (first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)) {
+            throw Inputs.badValue(
+                    "first_day", "first_day is not after last_day, and at most " + DAYS_MAX + " days before it");
+        }
+        return computeReport(new Period(input, branchHistory, first, last), now);
     }
 
     private Report computeReport(Period period, Instant now) {

@@ -5,6 +5,7 @@ import dlsms.core.model.LocalPeriod;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeriesPreview;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
@@ -14,21 +15,19 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.LibraryRules;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * Makes several reservations atomically. The request names either specific seats, optionally repeated every week or
- * every two weeks, or criteria for choosing seats. Thread-safe.
+ * Builds the commands that make several reservations atomically, and reads their results. A request names either
+ * specific seats, optionally repeated every week or every two weeks, or criteria for choosing seats. Thread-safe.
  */
 public final class BatchReservations {
 
@@ -46,62 +45,51 @@ public final class BatchReservations {
      */
     public record Repetition(int weeks, int intervalWeeks) {}
 
-    public CompletableFuture<Result<List<Reservations.Detail>>> reserve(
+    ReserveSeveral seriesCommand(
             Call call, UserId user, List<SeatTime> requested, Repetition repetition, PartyRequest party) {
-        return validate(call, user, requested, repetition, party)
-                .then(valid -> gateway.read(call, state -> repeat(state, requested, repetition)))
-                .thenCompose(result -> result.then(all -> gateway.propose(
-                        call, new LibraryCommand.ReserveSeveral(user, all, party), CommandAnswer::outcome)))
-                .thenCompose(writeResult -> withDetails(call, writeResult));
+        validate(requested, repetition, party);
+        return new ReserveSeveral(user, gateway.read(call, state -> repeat(state, requested, repetition)), party);
     }
 
     /** Returns what would become of each date, without reserving. */
-    CompletableFuture<Result<List<SeriesPreview.Date>>> preview(
+    List<SeriesPreview.Date> preview(
             Call call, UserId user, List<SeatTime> requested, Repetition repetition, PartyRequest party) {
+        Inputs.check(Inputs.checkMayQueryUser(call, user));
+        validate(requested, repetition, party);
         var rules = new LibraryRules(gateway.machine().policy());
-        return validate(call, user, requested, repetition, party)
-                .then(valid -> gateway.read(call, state -> {
-                    var command = new ReserveSeveral(user, repeat(state, requested, repetition), party);
-                    return rules.preview(state, call.actor(), gateway.now(), command);
-                }))
-                .thenApply(result -> result.flatMap(preview -> switch (preview) {
-                    case SeriesPreview.Dates(List<SeriesPreview.Date> dates) -> Result.ok(dates);
-                    case SeriesPreview.Refused(Outcome.Rejected refusal) ->
-                        Result.failed(new Failure.Rejected(refusal));
-                }));
+        SeriesPreview preview = gateway.read(call, state -> {
+            var command = new ReserveSeveral(user, repeat(state, requested, repetition), party);
+            return rules.preview(state, call.actor(), gateway.now(), command);
+        });
+        return switch (preview) {
+            case SeriesPreview.Dates(List<SeriesPreview.Date> dates) -> dates;
+            case SeriesPreview.Refused(Outcome.Rejected refusal) -> throw new FailureException(refusal);
+        };
     }
 
-    private static Result<?> validate(
-            Call call, UserId user, List<SeatTime> requested, Repetition repetition, PartyRequest party) {
-        return Inputs.check(
-                Inputs.checkMayQueryUser(call, user),
+    private static void validate(List<SeatTime> requested, Repetition repetition, PartyRequest party) {
+        Inputs.check(
                 validate(requested, repetition.weeks()),
                 Inputs.between("interval_weeks", repetition.intervalWeeks(), 1, INTERVAL_WEEKS_MAX),
                 checkInvitationCount(requested.size() * (long) repetition.weeks(), party));
     }
 
-    CompletableFuture<Result<List<Reservations.Detail>>> withDetails(Call call, Result<Outcome> writeResult) {
-        return gateway.readAfterWrite(
-                call,
-                writeResult,
-                (state, outcome) -> toAnySeatResult(state, outcome).reservations());
+    List<Reservations.Detail> withDetails(Call call, Outcome outcome) {
+        return toAnySeatResult(call, outcome).reservations();
     }
 
     /** The new reservations, or the user's waitlist entry if no matching seats were free. */
     public record AnySeatResult(List<Reservations.Detail> reservations, Optional<Waitlist.EntryView> waitlistEntry) {}
 
-    public CompletableFuture<Result<AnySeatResult>> reserveAny(Call call, LibraryCommand.ReserveAny command) {
-        return Inputs.check(
-                        Inputs.checkMayQueryUser(call, command.criteria().user()),
-                        Inputs.between("together", command.together(), 1, LibraryCommand.ReserveAny.ADJACENT_SEATS_MAX),
-                        checkInvitationCount(
-                                command.together(), command.criteria().party()))
-                .then(valid -> gateway.propose(call, command, CommandAnswer::outcome))
-                .thenCompose(writeResult -> toAnySeatResult(call, writeResult));
+    static LibraryCommand.ReserveAny anySeatCommand(SeatCriteria criteria, int together, boolean joinsWaitlist) {
+        Inputs.check(
+                Inputs.between("together", together, 1, LibraryCommand.ReserveAny.ADJACENT_SEATS_MAX),
+                checkInvitationCount(together, criteria.party()));
+        return new LibraryCommand.ReserveAny(criteria, together, joinsWaitlist);
     }
 
-    CompletableFuture<Result<AnySeatResult>> toAnySeatResult(Call call, Result<Outcome> writeResult) {
-        return gateway.readAfterWrite(call, writeResult, (state, outcome) -> toAnySeatResult(state, outcome));
+    AnySeatResult toAnySeatResult(Call call, Outcome outcome) {
+        return gateway.read(call.withLocalRead(), state -> toAnySeatResult(state, outcome));
     }
 
     private AnySeatResult toAnySeatResult(LibraryState state, Outcome outcome) {

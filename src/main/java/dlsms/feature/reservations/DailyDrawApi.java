@@ -1,14 +1,14 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.model.DrawEntry;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
 import dlsms.service.Call;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
-import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.DailyDraw;
@@ -23,7 +23,8 @@ import dlsms.wire.v1.ListDailyDrawsRequest;
 import dlsms.wire.v1.ListDailyDrawsResponse;
 import io.grpc.stub.StreamObserver;
 import java.time.DayOfWeek;
-import java.util.concurrent.CompletableFuture;
+import java.time.LocalDate;
+import java.util.List;
 
 /** Implements the gRPC service dlsms.v1.DailyDrawService. */
 public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImplBase {
@@ -40,73 +41,64 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
 
     @Override
     public void enterDailyDraw(EnterDailyDrawRequest request, StreamObserver<DailyDrawEntry> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> SeatPreferenceProtos.toCriteria(
-                                        user,
-                                        request.getStartTime(),
-                                        request.getEndTime(),
-                                        request.getPreferencesList())
-                                .then(criteria -> enter(incoming, criteria, request))),
-                DailyDrawApi::entry);
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            SeatCriteria criteria = SeatPreferenceProtos.toCriteria(
+                    user, request.getStartTime(), request.getEndTime(), request.getPreferencesList());
+            List<DayOfWeek> weekdays = request.getWeekdaysList().stream()
+                    .map(DailyDrawApi::parseWeekday)
+                    .toList();
+            Call call = incoming.callWithInputHash(request);
+            Outcome outcome = rooms.invite(
+                    call,
+                    user,
+                    new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
+                    party -> new DrawCommand.EnterDraw(criteria.with(party), weekdays));
+            return entry(draws.toEntryView(call, outcome));
+        });
     }
 
-    private CompletableFuture<Result<DailyDraws.EntryView>> enter(
-            CallContext incoming, SeatCriteria criteria, EnterDailyDrawRequest request) {
-        Call call = incoming.callWithInputHash(request);
-        return Result.mapAll(request.getWeekdaysList(), DailyDrawApi::parseWeekday)
-                .then(weekdays -> rooms.invite(
-                        call,
-                        criteria.user(),
-                        new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                        party -> draws.enter(call, new DrawCommand.EnterDraw(criteria.with(party), weekdays)),
-                        firstOutcome -> draws.toEntryView(call, firstOutcome)));
-    }
-
-    private static Result<DayOfWeek> parseWeekday(int number) {
-        return Inputs.check(Inputs.between("weekdays", number, 1, DayOfWeek.values().length))
-                .map(valid -> DayOfWeek.of(number));
+    private static DayOfWeek parseWeekday(int number) {
+        Inputs.check(Inputs.between("weekdays", number, 1, DayOfWeek.values().length));
+        return DayOfWeek.of(number);
     }
 
     @Override
     public void listDailyDrawEntries(
             ListDailyDrawEntriesRequest request, StreamObserver<ListDailyDrawEntriesResponse> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> draws.listForUser(incoming.read(), user)),
-                own -> ListDailyDrawEntriesResponse.newBuilder()
-                        .addAllEntries(
-                                own.entries().stream().map(DailyDrawApi::entry).toList())
-                        .setLosses(own.losses())
-                        .build());
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            DailyDraws.UserEntries own = draws.listForUser(incoming.read(), user);
+            return ListDailyDrawEntriesResponse.newBuilder()
+                    .addAllEntries(
+                            own.entries().stream().map(DailyDrawApi::entry).toList())
+                    .setLosses(own.losses())
+                    .build();
+        });
     }
 
     @Override
     public void deleteDailyDrawEntry(DeleteDailyDrawEntryRequest request, StreamObserver<DailyDrawEntry> to) {
-        Replies.send(to, incoming -> draws.leave(incoming.call(""), request.getEntryId()), DailyDrawApi::entry);
+        Replies.send(to, incoming -> entry(draws.leave(incoming.call(""), request.getEntryId())));
     }
 
     @Override
     public void getDailyDraw(GetDailyDrawRequest request, StreamObserver<DailyDraw> to) {
         var place = new Scope(request.getBranch(), request.getArea());
-        Replies.send(
-                to,
-                incoming -> Inputs.date("date", request.getDate()).then(day -> draws.find(incoming.read(), place, day)),
-                DailyDrawApi::toDrawProto);
+        Replies.send(to, incoming -> {
+            LocalDate day = Inputs.date("date", request.getDate());
+            return toDrawProto(draws.find(incoming.read(), place, day));
+        });
     }
 
     @Override
     public void listDailyDraws(ListDailyDrawsRequest request, StreamObserver<ListDailyDrawsResponse> to) {
-        Replies.send(
-                to,
-                incoming -> draws.listForBranch(incoming.read(), request.getBranch()),
-                all -> ListDailyDrawsResponse.newBuilder()
-                        .addAllDraws(all.stream().map(DailyDrawApi::toDrawProto).toList())
-                        .build());
+        Replies.send(to, incoming -> {
+            List<DailyDraws.Draw> all = draws.listForBranch(incoming.read(), request.getBranch());
+            return ListDailyDrawsResponse.newBuilder()
+                    .addAllDraws(all.stream().map(DailyDrawApi::toDrawProto).toList())
+                    .build();
+        });
     }
 
     public static DailyDrawEntry entry(DailyDraws.EntryView view) {

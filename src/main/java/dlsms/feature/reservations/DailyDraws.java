@@ -15,20 +15,18 @@ import dlsms.core.model.state.SeatIndex;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.draw.DrawExclusions;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 
-/** Creates and removes entries in the daily draws, and reports the draws' status. Thread-safe. */
+/** Lists and removes entries in the daily draws, and reports the draws' status. Thread-safe. */
 public final class DailyDraws {
 
     private static final SeatRequirements ANY_SEAT = new SeatRequirements(List.of(), 1, true);
@@ -81,28 +79,20 @@ public final class DailyDraws {
      */
     record Draw(State state, Optional<Instant> time, int seats, int waiting, DrawResult result) {}
 
-    CompletableFuture<Result<EntryView>> enter(Call call, DrawCommand.EnterDraw command) {
-        return Inputs.check(Inputs.checkMayQueryUser(call, command.criteria().user()))
-                .then(valid -> change(call, command));
+    EntryView leave(Call call, int entry) {
+        Outcome outcome =
+                gateway.propose(call, new DrawCommand.LeaveDraw(entry)).outcome();
+        return toEntryView(call, outcome);
     }
 
-    CompletableFuture<Result<EntryView>> leave(Call call, int entry) {
-        return change(call, new DrawCommand.LeaveDraw(entry));
+    EntryView toEntryView(Call call, Outcome outcome) {
+        var entry = (DrawEntry) ((Outcome.Changed) outcome).record();
+        return gateway.read(call.withLocalRead(), state -> EntryView.of(state, entry));
     }
 
-    private CompletableFuture<Result<EntryView>> change(Call call, DrawCommand command) {
-        return gateway.propose(call, command, CommandAnswer::outcome)
-                .thenCompose(written -> toEntryView(call, written));
-    }
-
-    CompletableFuture<Result<EntryView>> toEntryView(Call call, Result<Outcome> written) {
-        return gateway.readAfterWrite(
-                call, written.map(outcome -> (DrawEntry) ((Outcome.Changed) outcome).record()), EntryView::of);
-    }
-
-    CompletableFuture<Result<UserEntries>> listForUser(Call call, UserId user) {
-        return Inputs.check(Inputs.checkMayQueryUser(call, user))
-                .then(valid -> gateway.read(call, state -> userEntries(state, call.actor(), user)));
+    UserEntries listForUser(Call call, UserId user) {
+        Inputs.check(Inputs.checkMayQueryUser(call, user));
+        return gateway.read(call, state -> userEntries(state, call.actor(), user));
     }
 
     public static UserEntries userEntries(LibraryState state, Actor reader, UserId user) {
@@ -115,13 +105,13 @@ public final class DailyDraws {
                 state.accounts().getOrPlaceholder(user).details().history().drawLosses());
     }
 
-    CompletableFuture<Result<Draw>> find(Call call, Scope input, LocalDate day) {
+    Draw find(Call call, Scope input, LocalDate day) {
         return gateway.read(call, state -> state.places().find(input).map(place -> describeDraw(state, place, day)))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+                .orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
     }
 
     /** Returns a branch's draws that have entries or results, latest day first, for staff. */
-    CompletableFuture<Result<List<Draw>>> listForBranch(Call call, String input) {
+    List<Draw> listForBranch(Call call, String input) {
         return gateway.readBranch(
                 call,
                 input,

@@ -6,12 +6,10 @@ import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.RateLimiter;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * Limits how often a host can invite the same person. The limit does not apply to invitations by staff, or if the guest
@@ -28,7 +26,7 @@ final class InvitationLimit {
      * The key under which invitations are counted. Invitations by student ID and by email address are counted
      * separately. With a shared count, a refusal would reveal that an ID and an address belong to the same person.
      */
-    private record HostAndGuest(UserId host, Guest guest) {}
+    record HostAndGuest(UserId host, Guest guest) {}
 
     private final Gateway gateway;
     private final RateLimiter<HostAndGuest> limiter =
@@ -39,29 +37,29 @@ final class InvitationLimit {
     }
 
     /**
-     * Runs a write that invites the guests, unless the host has invited any of them too often. Only successful writes
-     * count towards the limit.
+     * Fails if the host has invited any of the guests too often.
+     *
+     * @return the invitations to {@link #count} once the write has succeeded
      */
-    <T> CompletableFuture<Result<T>> runLimited(
-            Call call, UserId host, List<Guest> guests, Supplier<CompletableFuture<Result<T>>> write) {
+    List<HostAndGuest> check(Call call, UserId host, List<Guest> guests) {
         if (guests.isEmpty() || !call.actor().rights().isNone()) {
-            return write.get();
+            return List.of();
         }
-        return gateway.read(call.withLocalRead(0), state -> limitedPairs(state, host, guests))
-                .thenCompose(read -> read.then(pairs -> {
-                    long waitMillis =
-                            pairs.stream().mapToLong(limiter::waitMillis).max().orElse(0);
-                    if (waitMillis > 0) {
-                        return CompletableFuture.completedFuture(
-                                Result.failed(new Failure.Busy(LIMIT_NAME, waitMillis)));
-                    }
-                    return write.get().thenApply(result -> {
-                        if (result instanceof Result.Ok<T> && !result.basis().replayed()) {
-                            pairs.forEach(limiter::consume);
-                        }
-                        return result;
-                    });
-                }));
+        List<HostAndGuest> invitations =
+                gateway.read(call.withLocalRead(0), state -> limitedPairs(state, host, guests));
+        long waitMillis =
+                invitations.stream().mapToLong(limiter::waitMillis).max().orElse(0);
+        if (waitMillis > 0) {
+            throw new FailureException(new Failure.Busy(LIMIT_NAME, waitMillis));
+        }
+        return invitations;
+    }
+
+    /** Counts the invitations of the call's last write, unless an earlier attempt has made them. */
+    void count(Call call, List<HostAndGuest> invitations) {
+        if (!call.basis().isReplayed()) {
+            invitations.forEach(limiter::consume);
+        }
     }
 
     private static List<HostAndGuest> limitedPairs(LibraryState state, UserId host, List<Guest> guests) {

@@ -16,10 +16,11 @@ import dlsms.integration.auth.CalendarFileNames;
 import dlsms.integration.language.Language;
 import dlsms.integration.language.TimeFormatter;
 import dlsms.integration.sheet.calendar.CalendarFile;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -68,17 +68,16 @@ public final class PersonalCalendars {
     }
 
     /** Returns the address of a user's calendar feed. */
-    public CompletableFuture<Result<String>> address(Call call, UserId id) {
-        return Inputs.check(Inputs.checkMayQueryUser(call, id))
-                .then(valid -> gateway.read(call, state -> state.user(id)))
-                .thenApply(result -> result.flatMap(PersonalCalendars::requireUser)
-                        .map(user -> fileNames().fileName(user)));
+    public String address(Call call, UserId id) {
+        Inputs.check(Inputs.checkMayQueryUser(call, id));
+        User user = requireUser(gateway.read(call, state -> state.user(id)));
+        return fileNames().fileName(user);
     }
 
     /** Invalidates the address of a user's calendar feed, and returns the new one. */
-    public CompletableFuture<Result<String>> renew(Call call, UserId id) {
-        return gateway.change(call, new PrivacyCommand.RenewCalendar(id), User.class)
-                .thenApply(result -> result.map(user -> fileNames().fileName(user)));
+    public String renew(Call call, UserId id) {
+        User user = gateway.change(call, new PrivacyCommand.RenewCalendar(id), User.class);
+        return fileNames().fileName(user);
     }
 
     /**
@@ -86,37 +85,32 @@ public final class PersonalCalendars {
      *
      * @param language the language of its texts, such as {@code de}; the default language if it is not available
      */
-    public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
-        Language texts = gateway.translations().choose(language);
-        return gateway.read(
-                        call,
-                        state -> CalendarFileNames.parseUserId(address)
-                                .flatMap(state::user)
-                                .filter(user -> isAddressOf(user, address)))
-                .thenApply(result -> result.flatMap(PersonalCalendars::requireUser))
-                .thenCompose(result -> result.then(user -> readAgenda(call.withActor(user), user.id())))
-                .thenCompose(result -> result.then(agenda -> places.all(call)
-                        .thenApply(known -> known.map(details -> writeCalendar(agenda, details, texts)))));
+    public byte[] read(Call call, String address, String language) {
+        User user = requireUser(gateway.read(
+                call,
+                state -> CalendarFileNames.parseUserId(address)
+                        .flatMap(state::user)
+                        .filter(found -> isAddressOf(found, address))));
+        Agenda agenda = readAgenda(call.withActor(user), user.id());
+        Map<Scope, PlaceDetails> details = places.all(call);
+        return Blocking.compute(
+                () -> writeCalendar(agenda, details, gateway.translations().choose(language)));
     }
 
     private record Agenda(CalendarIds ids, List<Entry> stays) {}
 
     private record Entry(Reservations.Detail detail, NextStep nextStep, ZoneId zone, Instant modifiedAt) {}
 
-    private CompletableFuture<Result<Agenda>> readAgenda(Call call, UserId user) {
+    private Agenda readAgenda(Call call, UserId user) {
         Instant now = gateway.now();
-        return reservations
-                .agenda(call, user, UPCOMING, now)
-                .thenCompose(result -> gateway.readAfterWrite(
-                        call,
-                        result,
-                        (state, own) -> new Agenda(
-                                CalendarIds.from(state),
-                                Stream.concat(
-                                                own.stream().map(Reservations.Detail::reservation),
-                                                upcomingMeetings(state, user, now))
-                                        .map(stay -> readEntry(state, user, stay))
-                                        .toList())));
+        List<Reservations.Detail> own = reservations.agenda(call, user, UPCOMING, now);
+        return gateway.read(call.withLocalRead(), state -> {
+            Stream<Reservation> stays = Stream.concat(
+                    own.stream().map(Reservations.Detail::reservation), upcomingMeetings(state, user, now));
+            return new Agenda(
+                    CalendarIds.from(state),
+                    stays.map(stay -> readEntry(state, user, stay)).toList());
+        });
     }
 
     /** Reads the reservation again, so that its data and its modification time belong to the same version. */
@@ -146,8 +140,8 @@ public final class PersonalCalendars {
         return new CalendarFileNames(gateway.clusterSecret());
     }
 
-    private static Result<User> requireUser(Optional<User> found) {
-        return Result.of(found, Refusal.ACCOUNT_UNKNOWN);
+    private static User requireUser(Optional<User> found) {
+        return found.orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
     }
 
     private byte[] writeCalendar(Agenda agenda, Map<Scope, PlaceDetails> places, Language texts) {

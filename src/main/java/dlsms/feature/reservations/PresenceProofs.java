@@ -19,12 +19,11 @@ import dlsms.net.gate.CallerAddress;
 import dlsms.net.gate.Network;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -97,43 +96,45 @@ public final class PresenceProofs {
      * @param areaRules a function that looks up the presence rules on the main loop. It returns empty if the command
      *     will be refused anyway
      */
-    CompletableFuture<Result<Optional<Proof>>> determineProof(
-            Call call, String code, Function<LibraryState, Optional<AreaRules>> areaRules) {
+    Optional<Proof> determineProof(Call call, String code, Function<LibraryState, Optional<AreaRules>> areaRules) {
         if (code.isBlank() && !gateway.machine().presenceTracker().isProofRuleSet()) {
-            return CompletableFuture.completedFuture(Result.ok(Optional.empty()));
+            return Optional.empty();
         }
-        return gateway.read(call, areaRules)
-                .thenApply(result -> result.flatMap(found -> found.filter(
-                                each -> PresenceRequirement.of(each.rules()) != PresenceRequirement.NONE)
-                        .map(each -> code.isBlank()
-                                ? Result.ok(each.proofByAddress(call.address()))
-                                : verifyCode(call, code, each))
-                        .orElseGet(() -> Result.ok(Optional.empty()))))
-                .thenCompose(result -> !result.isRefusal()
-                                || code.isBlank()
-                                || call.requestId().isEmpty()
-                        ? CompletableFuture.completedFuture(result)
-                        : refuseUnlessRetry(call, result));
+        try {
+            Optional<AreaRules> found = gateway.read(call, areaRules);
+            if (found.isEmpty() || PresenceRequirement.of(found.get().rules()) == PresenceRequirement.NONE) {
+                return Optional.empty();
+            }
+            if (code.isBlank()) {
+                return found.get().proofByAddress(call.address());
+            }
+            verifyCode(call, code, found.get());
+            return Optional.of(Proof.CODE);
+        } catch (FailureException e) {
+            // The code may have expired since the first attempt. A retry needs no valid code, because it only receives
+            // the first attempt's response.
+            if (!e.isUnanswered() && !code.isBlank() && isRetry(call)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
-    /**
-     * Returns {@code refusal}, unless the call is a retry of a request that has already been processed. The check-in
-     * code may have expired since the first attempt. A retry needs no valid code, because it only receives the first
-     * attempt's response.
-     */
-    private CompletableFuture<Result<Optional<Proof>>> refuseUnlessRetry(Call call, Result<Optional<Proof>> refusal) {
-        return gateway.read(
-                        call.withLocalRead(refusal.index()),
-                        state -> gateway.machine().outcomeOf(call.actor().user(), call.requestId()))
-                .thenApply(read -> read.flatMap(first -> first.isPresent() ? Result.ok(Optional.empty()) : refusal));
+    private boolean isRetry(Call call) {
+        return !call.requestId().isEmpty()
+                && gateway.read(
+                                call.withLocalRead(),
+                                _ -> gateway.machine().outcomeOf(call.actor().user(), call.requestId()))
+                        .isPresent();
     }
 
-    private Result<Optional<Proof>> verifyCode(Call call, String code, AreaRules areaRules) {
+    // Synchronized, so that parallel guesses can't all pass the limit before the first is counted.
+    private synchronized void verifyCode(Call call, String code, AreaRules areaRules) {
         UserId user = call.actor().user();
         long waitMillis = wrongCodeLimiter.waitMillis(user);
         boolean isTyped = code.indexOf('.') < 0;
         if (waitMillis > 0 && isTyped) {
-            return Result.failed(new Failure.Busy(WRONG_CODES_LIMIT_NAME, waitMillis));
+            throw new FailureException(new Failure.Busy(WRONG_CODES_LIMIT_NAME, waitMillis));
         }
         PresenceCodes.CheckResult check = codes.check(code.strip(), areaRules.area(), call.address(), gateway.now());
         if (isTyped && !(check instanceof PresenceCodes.CheckResult.Valid)) {
@@ -142,16 +143,14 @@ public final class PresenceProofs {
                 LOG.info("event=screen-codes-wrong user={}", user);
             }
         }
-        return requireValid(check).map(valid -> Optional.of(Proof.CODE));
+        requireValid(check);
     }
 
-    public static Result<PresenceCodes.CheckResult.Valid> requireValid(PresenceCodes.CheckResult check) {
+    public static PresenceCodes.CheckResult.Valid requireValid(PresenceCodes.CheckResult check) {
         return switch (check) {
-            case PresenceCodes.CheckResult.Valid valid -> Result.ok(valid);
-            case PresenceCodes.CheckResult.TooOld old ->
-                Result.failed(new Failure.Rejected(Refusal.CODE_TOO_OLD.rejected()));
-            case PresenceCodes.CheckResult.Wrong wrong ->
-                Result.failed(new Failure.Rejected(Refusal.CODE_WRONG.rejected()));
+            case PresenceCodes.CheckResult.Valid valid -> valid;
+            case PresenceCodes.CheckResult.TooOld _ -> throw new FailureException(Refusal.CODE_TOO_OLD);
+            case PresenceCodes.CheckResult.Wrong _ -> throw new FailureException(Refusal.CODE_WRONG);
         };
     }
 

@@ -6,17 +6,16 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatProblem;
-import dlsms.core.model.SeriesPreview;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
-import dlsms.service.Failure;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
+import dlsms.service.Inputs;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Page;
@@ -48,7 +47,6 @@ import dlsms.wire.v1.ReserveAnySeatRequest;
 import dlsms.wire.v1.ReserveAnySeatResponse;
 import dlsms.wire.v1.SeatAction;
 import dlsms.wire.v1.SeatActions;
-import dlsms.wire.v1.SeatTime;
 import dlsms.wire.v1.SitDownRequest;
 import dlsms.wire.v1.StepAwayRequest;
 import dlsms.wire.v1.TimeQuota;
@@ -59,7 +57,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -100,125 +97,88 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void createReservation(CreateReservationRequest request, StreamObserver<Reservation> to) {
         Replies.send(
-                to,
-                incoming -> Convert.slot(request.getStartTime(), request.getEndTime())
-                        .then(slot -> accounts.withUser(
-                                incoming.read(), request.getUser(), user -> reserve(incoming, user, slot, request))),
-                message -> message);
+                to, incoming -> request.getValidateOnly() ? dryRun(incoming, request) : reserve(incoming, request));
     }
 
-    private CompletableFuture<Result<Reservation>> reserve(
-            CallContext incoming, UserId user, Slot slot, CreateReservationRequest request) {
-        Function<PartyRequest, LibraryCommand.Reserve> command =
-                party -> new LibraryCommand.Reserve(user, new SeatId(request.getSeatId()), slot, false, party);
-        var partyInput = new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer());
-        if (request.getValidateOnly()) {
-            return rooms.dryRunParty(incoming.read(), user, partyInput)
-                    .thenCompose(result -> result.then(dryRun -> reservations
-                            .dryRunReserve(incoming.read(), command.apply(dryRun.party()))
-                            .thenCompose(dryRunResult -> reservations.withDetails(incoming.read(), dryRunResult))
-                            .thenApply(dryRunResult ->
-                                    dryRunResult.map(detail -> ReservationProtos.ofDryRun(detail, dryRun.entered())))))
-                    .thenApply(result -> Accounts.maySeeName(incoming.read(), request.getUser(), user)
-                            ? result
-                            : result.map(dryRunResult -> dryRunResult.toBuilder()
-                                    .clearUserName()
-                                    .clearStudentId()
-                                    .build()));
-        }
-        Call call = partyInput.guests().isEmpty() ? incoming.call("") : incoming.callWithInputHash(request);
-        return rooms.invite(
-                        call,
-                        user,
-                        partyInput,
-                        party -> reservations.reserve(call.withReason(request.getReason()), command.apply(party)),
-                        firstOutcome -> CompletableFuture.completedFuture(
-                                firstOutcome.map(outcome -> ((Outcome.Reserved) outcome).reservation())))
-                .thenCompose(written -> reservations.withDetails(incoming.read(), written))
-                .thenApply(written -> written.map(ReservationProtos::of));
+    private Reservation reserve(CallContext incoming, CreateReservationRequest request) {
+        var seat = new SeatId(request.getSeatId());
+        Slot slot = Convert.slot(request.getStartTime(), request.getEndTime());
+        UserId user = accounts.resolve(incoming.read(), request.getUser());
+        Call call = request.getGuestsCount() == 0 ? incoming.call("") : incoming.callWithInputHash(request);
+        var reserved = (Outcome.Reserved) rooms.invite(
+                call.withReason(request.getReason()),
+                user,
+                partyOf(request),
+                party -> new LibraryCommand.Reserve(user, seat, slot, false, party));
+        return ReservationProtos.of(reservations.withDetails(incoming.read(), reserved.reservation()));
+    }
+
+    private Reservation dryRun(CallContext incoming, CreateReservationRequest request) {
+        var seat = new SeatId(request.getSeatId());
+        Slot slot = Convert.slot(request.getStartTime(), request.getEndTime());
+        UserId user = accounts.resolve(incoming.read(), request.getUser());
+        Rooms.DryRunParty party = rooms.dryRunParty(incoming.read(), user, partyOf(request));
+        var command = new LibraryCommand.Reserve(user, seat, slot, false, party.party());
+        var reservation = reservations.dryRunReserve(incoming.read(), command);
+        Reservations.Detail detail = reservations.withDetails(incoming.read(), reservation);
+        Reservation message = ReservationProtos.ofDryRun(detail, party.entered());
+        return Accounts.maySeeName(incoming.read(), request.getUser(), user)
+                ? message
+                : message.toBuilder().clearUserName().clearStudentId().build();
+    }
+
+    private static Rooms.PartyInput partyOf(CreateReservationRequest request) {
+        return new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer());
     }
 
     @Override
     public void reserveAnySeat(ReserveAnySeatRequest request, StreamObserver<ReserveAnySeatResponse> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> SeatPreferenceProtos.toCriteria(
-                                        user,
-                                        request.getStartTime(),
-                                        request.getEndTime(),
-                                        request.getPreferencesList())
-                                .then(criteria -> reserveAny(incoming, criteria, request))),
-                SeatPreferenceProtos::of);
-    }
-
-    private CompletableFuture<Result<BatchReservations.AnySeatResult>> reserveAny(
-            CallContext incoming, SeatCriteria criteria, ReserveAnySeatRequest request) {
-        int adjacentSeatCount = request.getTogether() == 0 ? 1 : request.getTogether();
-        Call call = request.getGuestsCount() == 0 ? incoming.call("") : incoming.callWithInputHash(request);
-        return rooms.invite(
-                call,
-                criteria.user(),
-                new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                party -> batches.reserveAny(
-                        call.withReason(request.getReason()),
-                        new LibraryCommand.ReserveAny(
-                                criteria.with(party), adjacentSeatCount, request.getJoinWaitlist())),
-                firstOutcome -> batches.toAnySeatResult(call, firstOutcome));
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            SeatCriteria criteria = SeatPreferenceProtos.toCriteria(
+                    user, request.getStartTime(), request.getEndTime(), request.getPreferencesList());
+            int together = request.getTogether() == 0 ? 1 : request.getTogether();
+            Call call = request.getGuestsCount() == 0 ? incoming.call("") : incoming.callWithInputHash(request);
+            Outcome outcome = rooms.invite(
+                    call.withReason(request.getReason()),
+                    user,
+                    new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
+                    party -> BatchReservations.anySeatCommand(
+                            criteria.with(party), together, request.getJoinWaitlist()));
+            return SeatPreferenceProtos.of(batches.toAnySeatResult(call, outcome));
+        });
     }
 
     @Override
     public void batchCreateReservations(
             BatchCreateReservationsRequest request, StreamObserver<BatchCreateReservationsResponse> to) {
-
-        Replies.send(
-                to,
-                incoming -> Result.mapAll(request.getReservationsList(), ReservationApi::parseSeatTime)
-                        .then(requested -> accounts.withUser(
-                                incoming.read(),
-                                request.getUser(),
-                                user -> reserveSeveral(incoming, user, requested, request))),
-                created -> BatchCreateReservationsResponse.newBuilder()
-                        .addAllReservations(
-                                created.stream().map(ReservationProtos::of).toList())
-                        .build());
-    }
-
-    private CompletableFuture<Result<List<Reservations.Detail>>> reserveSeveral(
-            CallContext incoming,
-            UserId user,
-            List<LibraryCommand.SeatTime> requested,
-            BatchCreateReservationsRequest request) {
-        Call call = incoming.callWithInputHash(request);
-        return rooms.invite(
-                call,
-                user,
-                partyOf(request),
-                party -> batches.reserve(
-                        call.withReason(request.getReason()), user, requested, repetitionOf(request), party),
-                firstOutcome -> batches.withDetails(call, firstOutcome));
+        Replies.send(to, incoming -> {
+            List<LibraryCommand.SeatTime> requested = parseSeatTimes(request);
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            Call call = incoming.callWithInputHash(request).withReason(request.getReason());
+            Outcome outcome = rooms.invite(
+                    call,
+                    user,
+                    partyOf(request),
+                    party -> batches.seriesCommand(call, user, requested, repetitionOf(request), party));
+            List<Reservations.Detail> created = batches.withDetails(call, outcome);
+            return BatchCreateReservationsResponse.newBuilder()
+                    .addAllReservations(
+                            created.stream().map(ReservationProtos::of).toList())
+                    .build();
+        });
     }
 
     @Override
     public void previewReservations(
             BatchCreateReservationsRequest request, StreamObserver<PreviewReservationsResponse> to) {
-        Replies.send(
-                to,
-                incoming -> Result.mapAll(request.getReservationsList(), ReservationApi::parseSeatTime)
-                        .then(requested -> accounts.withUser(
-                                incoming.read(),
-                                request.getUser(),
-                                user -> preview(incoming.read(), user, requested, request))),
-                ReservationProtos::ofPreview);
-    }
-
-    private CompletableFuture<Result<List<SeriesPreview.Date>>> preview(
-            Call call, UserId user, List<LibraryCommand.SeatTime> requested, BatchCreateReservationsRequest request) {
-        return rooms.dryRunParty(call, user, partyOf(request))
-                .thenCompose(result -> result.then(
-                        dryRun -> batches.preview(call, user, requested, repetitionOf(request), dryRun.party())));
+        Replies.send(to, incoming -> {
+            List<LibraryCommand.SeatTime> requested = parseSeatTimes(request);
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            Call call = incoming.read();
+            PartyRequest party = rooms.dryRunParty(call, user, partyOf(request)).party();
+            return ReservationProtos.ofPreview(batches.preview(call, user, requested, repetitionOf(request), party));
+        });
     }
 
     private static Rooms.PartyInput partyOf(BatchCreateReservationsRequest request) {
@@ -231,107 +191,89 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 request.getIntervalWeeks() == 0 ? 1 : request.getIntervalWeeks());
     }
 
-    private static Result<LibraryCommand.SeatTime> parseSeatTime(SeatTime requested) {
-        return Convert.slot(requested.getStartTime(), requested.getEndTime())
-                .map(slot -> new LibraryCommand.SeatTime(new SeatId(requested.getSeatId()), slot));
+    private static List<LibraryCommand.SeatTime> parseSeatTimes(BatchCreateReservationsRequest request) {
+        return request.getReservationsList().stream()
+                .map(each -> new LibraryCommand.SeatTime(
+                        new SeatId(each.getSeatId()), Convert.slot(each.getStartTime(), each.getEndTime())))
+                .toList();
     }
 
     @Override
     public void moveReservation(MoveReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        writeAndReply(
-                to,
-                incoming -> Convert.window(request.getStartTime(), request.getEndTime())
-                        .then(time -> reservations.move(
-                                incoming.call("").withReason(request.getReason()),
-                                id,
-                                new SeatId(request.getSeatId()),
-                                request.getCode(),
-                                time)));
+        writeAndReply(to, incoming -> {
+            Optional<Slot> time = Convert.window(request.getStartTime(), request.getEndTime());
+            Call call = incoming.call("").withReason(request.getReason());
+            return reservations.move(call, id, new SeatId(request.getSeatId()), request.getCode(), time);
+        });
     }
 
     @Override
     public void getReservation(GetReservationRequest request, StreamObserver<Reservation> to) {
-        Replies.send(
-                to,
-                incoming -> reservations.get(incoming.read(), new ReservationId(request.getReservationId())),
-                ReservationProtos::of);
+        var id = new ReservationId(request.getReservationId());
+        Replies.send(to, incoming -> ReservationProtos.of(reservations.get(incoming.read(), id)));
     }
 
     @Override
     public void listReservations(ListReservationsRequest request, StreamObserver<ListReservationsResponse> to) {
-        Result<Reservations.Filter> requested = parseStatuses(request.getStatusesList())
-                .map(statuses -> new Reservations.Filter(statuses, request.getUpcomingOnly()));
-        Instant now = gateway.now();
-        Replies.send(
-                to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
-                        .then(page -> requested
-                                .then(filter -> accounts.withUser(
-                                        incoming.read(),
-                                        request.getUser(),
-                                        user -> reservations.agenda(incoming.read(), user, filter, now)))
-                                .thenApply(result -> result.flatMap(all -> toAgendaPage(page, all, now)))),
-                response -> response);
+        Replies.send(to, incoming -> {
+            Instant now = gateway.now();
+            Page page = Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX);
+            var filter = new Reservations.Filter(parseStatuses(request.getStatusesList()), request.getUpcomingOnly());
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            return toAgendaPage(page, reservations.agenda(incoming.read(), user, filter, now), now);
+        });
     }
 
-    private static Result<ListReservationsResponse> toAgendaPage(
-            Page page, List<Reservations.Detail> all, Instant now) {
+    private static ListReservationsResponse toAgendaPage(Page page, List<Reservations.Detail> all, Instant now) {
         Optional<AgendaSortKey> after = AgendaSortKey.parse(page.after());
         if (after.isEmpty() && !page.after().isEmpty()) {
-            return Page.badToken();
+            throw Page.badToken();
         }
         List<Reservations.Detail> rest = all.stream()
                 .dropWhile(each -> after.filter(end -> sortKey(each, now).compareTo(end) <= 0)
                         .isPresent())
                 .toList();
-        return Result.ok(ListReservationsResponse.newBuilder()
+        return ListReservationsResponse.newBuilder()
                 .addAllReservations(
                         page.of(rest).stream().map(ReservationProtos::of).toList())
                 .setNextPageToken(page.nextToken(rest, each -> sortKey(each, now)))
-                .build());
+                .build();
     }
 
     private static AgendaSortKey sortKey(Reservations.Detail detail, Instant now) {
         return AgendaSortKey.of(detail.reservation(), now);
     }
 
-    private static Result<Set<dlsms.core.model.Reservation.Status>> parseStatuses(List<Reservation.Status> requested) {
+    private static Set<dlsms.core.model.Reservation.Status> parseStatuses(List<Reservation.Status> requested) {
         if (requested.contains(Reservation.Status.UNRECOGNIZED)) {
-            return Convert.badValue("statuses", "statuses contains an unknown status");
+            throw Inputs.badValue("statuses", "statuses contains an unknown status");
         }
-        return Result.ok(requested.stream()
+        return requested.stream()
                 .filter(status -> status.getNumber() > 0)
                 .map(status -> dlsms.core.model.Reservation.Status.valueOf(status.name()))
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet());
     }
 
     @Override
     public void updateReservation(UpdateReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        writeAndReply(
-                to,
-                incoming -> parseNewEnd(request)
-                        .then(end ->
-                                reservations.changeEnd(incoming.call("").withReason(request.getReason()), id, end)));
-    }
-
-    private static Result<Instant> parseNewEnd(UpdateReservationRequest request) {
-        return UpdateMasks.requireOnly(END_TIME_FIELD, request.getUpdateMask(), request.getReservation())
-                .flatMap(reservation -> Convert.instant(END_TIME_FIELD, reservation.getEndTime()));
+        writeAndReply(to, incoming -> {
+            Reservation values =
+                    UpdateMasks.requireOnly(END_TIME_FIELD, request.getUpdateMask(), request.getReservation());
+            Instant end = Convert.instant(END_TIME_FIELD, values.getEndTime());
+            return reservations.changeEnd(incoming.call("").withReason(request.getReason()), id, end);
+        });
     }
 
     @Override
     public void checkIn(CheckInRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        Replies.send(
-                to,
-                incoming -> reservations
-                        .checkIn(incoming.call(""), id, request.getCode())
-                        .thenCompose(written -> reservations.withDetails(incoming.read(), written))
-                        .thenApply(found -> found.map(detail -> ReservationProtos.forCaller(
-                                detail, incoming.read().actor()))),
-                answer -> answer);
+        Replies.send(to, incoming -> {
+            Call call = incoming.call("");
+            var checkedIn = reservations.checkIn(call, id, request.getCode());
+            return ReservationProtos.forCaller(reservations.withDetails(incoming.read(), checkedIn), call.actor());
+        });
     }
 
     @Override
@@ -343,13 +285,11 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void sitDown(SitDownRequest request, StreamObserver<Reservation> to) {
         var seat = new SeatId(request.getSeatId());
-        writeAndReply(
-                to,
-                incoming -> Convert.instant(END_TIME_FIELD, request.getEndTime())
-                        .then(end -> accounts.withUser(
-                                incoming.read(),
-                                request.getUser(),
-                                user -> reservations.sitDown(incoming.call(""), user, seat, end, request.getCode()))));
+        writeAndReply(to, incoming -> {
+            Instant end = Convert.instant(END_TIME_FIELD, request.getEndTime());
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            return reservations.sitDown(incoming.call(""), user, seat, end, request.getCode());
+        });
     }
 
     @Override
@@ -373,47 +313,39 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void reportSeatProblem(ReportSeatProblemRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        Result<SeatProblem.Kind> problem = switch (request.getKind()) {
-            case OCCUPIED -> Result.ok(SeatProblem.Kind.OCCUPIED);
-            case BROKEN -> Result.ok(SeatProblem.Kind.BROKEN);
-            case KIND_UNSPECIFIED, UNRECOGNIZED ->
-                Result.failed(
-                        Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "kind", "kind must be OCCUPIED or BROKEN"));
-        };
-        writeAndReply(
-                to,
-                incoming -> problem.then(kind -> reservations.reportProblem(
-                        incoming.callWithInputHash(
-                                request.toBuilder().clearCode().build()),
-                        id,
-                        kind,
-                        request.getDescription().strip(),
-                        request.getCode())));
+        writeAndReply(to, incoming -> {
+            SeatProblem.Kind kind = switch (request.getKind()) {
+                case OCCUPIED -> SeatProblem.Kind.OCCUPIED;
+                case BROKEN -> SeatProblem.Kind.BROKEN;
+                case KIND_UNSPECIFIED, UNRECOGNIZED -> throw Inputs.badValue("kind", "kind must be OCCUPIED or BROKEN");
+            };
+            Call call =
+                    incoming.callWithInputHash(request.toBuilder().clearCode().build());
+            return reservations.reportProblem(
+                    call, id, kind, request.getDescription().strip(), request.getCode());
+        });
     }
 
     @Override
     public void getSeatActions(GetSeatActionsRequest request, StreamObserver<SeatActions> to) {
-        Result<Optional<Slot>> period = request.hasStartTime() || request.hasEndTime()
-                ? Convert.slot(request.getStartTime(), request.getEndTime()).map(Optional::of)
-                : Result.ok(Optional.empty());
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        user -> period.then(slot ->
-                                actions.listForSeat(incoming.read(), user, new SeatId(request.getSeatId()), slot))),
-                found -> SeatActions.newBuilder()
-                        .setReservationId(found.reservation()
-                                .map(dlsms.core.model.Reservation::number)
-                                .orElse(0))
-                        .addAllActions(found.all().stream()
-                                .map(ReservationApi::toProto)
-                                .toList())
-                        .addAllTimeQuotas(found.timeQuotas().stream()
-                                .map(ReservationApi::toProto)
-                                .toList())
-                        .build());
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            Optional<Slot> period = request.hasStartTime() || request.hasEndTime()
+                    ? Optional.of(Convert.slot(request.getStartTime(), request.getEndTime()))
+                    : Optional.empty();
+            return toProto(actions.listForSeat(incoming.read(), user, new SeatId(request.getSeatId()), period));
+        });
+    }
+
+    private static SeatActions toProto(dlsms.feature.reservations.SeatActions.Actions found) {
+        return SeatActions.newBuilder()
+                .setReservationId(found.reservation()
+                        .map(dlsms.core.model.Reservation::number)
+                        .orElse(0))
+                .addAllActions(found.all().stream().map(ReservationApi::toProto).toList())
+                .addAllTimeQuotas(
+                        found.timeQuotas().stream().map(ReservationApi::toProto).toList())
+                .build();
     }
 
     private static TimeQuota toProto(dlsms.core.model.TimeQuota quota) {
@@ -438,14 +370,11 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void listSeatReservations(
             ListSeatReservationsRequest request, StreamObserver<ListSeatReservationsResponse> to) {
-        Replies.send(
-                to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX)
-                        .then(page -> page.afterTime()
-                                .then(after -> reservations.listForSeat(
-                                        incoming.read(), new SeatId(request.getSeatId()), after, page.size() + 1))
-                                .thenApply(result -> result.map(found -> seatPage(page, found)))),
-                answer -> answer);
+        var seat = new SeatId(request.getSeatId());
+        Replies.send(to, incoming -> {
+            Page page = Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX);
+            return seatPage(page, reservations.listForSeat(incoming.read(), seat, page.afterTime(), page.size() + 1));
+        });
     }
 
     // Builds a page of a seat's reservations. The page token is a reservation's end time, which is unique because a
@@ -462,26 +391,18 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void listBranchReservations(
             ListBranchReservationsRequest request, StreamObserver<ListBranchReservationsResponse> to) {
-        Result<Page> page =
-                Page.of(request.getPageSize(), request.getPageToken(), BRANCH_PAGE_SIZE_MAX, BRANCH_PAGE_SIZE_MAX);
         Optional<SeatId> seat =
                 request.getSeatId() == 0 ? Optional.empty() : Optional.of(new SeatId(request.getSeatId()));
-        Replies.send(
-                to,
-                incoming -> page.flatMap(size -> size.afterNumber()
-                                .flatMap(after -> Convert.toOrderedSlot(request.getStartTime(), request.getEndTime())
-                                        .map(period -> new ReservationList.BranchQuery(
-                                                request.getBranch(),
-                                                seat,
-                                                period,
-                                                request.getOver(),
-                                                after,
-                                                size.size() + 1))))
-                        .then(requested -> reservationList
-                                .listForBranch(incoming.read(), requested)
-                                .thenApply(
-                                        result -> result.flatMap(found -> page.map(size -> branchPage(size, found))))),
-                answer -> answer);
+        Replies.send(to, incoming -> {
+            Page page =
+                    Page.of(request.getPageSize(), request.getPageToken(), BRANCH_PAGE_SIZE_MAX, BRANCH_PAGE_SIZE_MAX);
+            int after = page.afterNumber();
+            Slot period = Convert.toOrderedSlot(request.getStartTime(), request.getEndTime());
+            var query = new ReservationList.BranchQuery(
+                    request.getBranch(), seat, period, request.getOver(), after, page.size() + 1);
+            List<Reservations.Detail> found = reservationList.listForBranch(incoming.read(), query);
+            return Blocking.compute(() -> branchPage(page, found));
+        });
     }
 
     private static ListBranchReservationsResponse branchPage(Page page, List<Reservations.Detail> found) {
@@ -495,20 +416,18 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     @Override
     public void getCalendarAddress(GetCalendarAddressRequest request, StreamObserver<CalendarAddress> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> calendars.address(incoming.read(), user)),
-                ReservationApi::calendarAddress);
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            return calendarAddress(calendars.address(incoming.read(), user));
+        });
     }
 
     @Override
     public void renewCalendarAddress(GetCalendarAddressRequest request, StreamObserver<CalendarAddress> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> calendars.renew(incoming.call(""), user)),
-                ReservationApi::calendarAddress);
+        Replies.send(to, incoming -> {
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            return calendarAddress(calendars.renew(incoming.call(""), user));
+        });
     }
 
     private static CalendarAddress calendarAddress(String name) {
@@ -517,22 +436,20 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     @Override
     public void getCalendar(GetCalendarRequest request, StreamObserver<HttpBody> to) {
-        Replies.send(
-                to,
-                incoming -> calendars.read(incoming.read(), request.getAddress(), request.getLanguage()),
-                file -> HttpBody.newBuilder()
-                        .setContentType("text/calendar; charset=utf-8")
-                        .setData(ByteString.copyFrom(file))
-                        .build());
+        Replies.send(to, incoming -> {
+            byte[] file = calendars.read(incoming.read(), request.getAddress(), request.getLanguage());
+            return HttpBody.newBuilder()
+                    .setContentType("text/calendar; charset=utf-8")
+                    .setData(ByteString.copyFrom(file))
+                    .build();
+        });
     }
 
     private void writeAndReply(
-            StreamObserver<Reservation> to,
-            Function<CallContext, CompletableFuture<Result<dlsms.core.model.Reservation>>> useCase) {
-        Replies.send(
-                to,
-                incoming -> useCase.apply(incoming)
-                        .thenCompose(written -> reservations.withDetails(incoming.read(), written)),
-                ReservationProtos::of);
+            StreamObserver<Reservation> to, Function<CallContext, dlsms.core.model.Reservation> write) {
+        Replies.send(to, incoming -> {
+            var written = write.apply(incoming);
+            return ReservationProtos.of(reservations.withDetails(incoming.read(), written));
+        });
     }
 }

@@ -8,19 +8,18 @@ import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Lists all users' reservations: live ones from the state, and past ones from the disk. Thread-safe. */
@@ -44,15 +43,12 @@ public final class ReservationList {
      * @param status the status to list; empty for any
      * @param offset the number of reservations to skip
      */
-    public CompletableFuture<Result<List<Reservations.Detail>>> newest(
-            Call call, String status, int limit, int offset) {
-        return Inputs.check(validateRange(limit, offset))
-                .flatMap(valid -> Reservations.parseStatuses(status))
-                .then(statuses -> gateway.read(call, ListInput::of)
-                        .thenCompose(result ->
-                                result.then(input -> gateway.runAsync(() -> newest(input, statuses, offset + limit))
-                                        .thenCompose(matches ->
-                                                withDetails(call.withLocalRead(result.index()), matches, offset)))));
+    public List<Reservations.Detail> newest(Call call, String status, int limit, int offset) {
+        Inputs.check(validateRange(limit, offset));
+        Set<Reservation.Status> statuses = Reservations.parseStatuses(status);
+        ListInput input = gateway.read(call, ListInput::of);
+        List<Reservation> matches = Blocking.compute(() -> newest(input, statuses, offset + limit));
+        return withDetails(call, matches, offset);
     }
 
     /**
@@ -72,11 +68,11 @@ public final class ReservationList {
     }
 
     /** Returns a branch's reservations in a period, for staff. */
-    public CompletableFuture<Result<List<Reservations.Detail>>> listForBranch(Call call, BranchQuery query) {
-        return gateway.readBranch(call, query.branch(), (state, branch) -> new BranchInput(branch, ListInput.of(state)))
-                .thenCompose(result ->
-                        result.then(there -> gateway.runAsync(() -> listForBranch(there.input(), there.branch(), query))
-                                .thenCompose(matches -> withDetails(call.withLocalRead(result.index()), matches, 0))));
+    public List<Reservations.Detail> listForBranch(Call call, BranchQuery query) {
+        BranchInput found = gateway.readBranch(
+                call, query.branch(), (state, branch) -> new BranchInput(branch, ListInput.of(state)));
+        List<Reservation> matches = Blocking.compute(() -> listForBranch(found.input(), found.branch(), query));
+        return withDetails(call, matches, 0);
     }
 
     private record BranchInput(String branch, ListInput input) {}
@@ -172,10 +168,9 @@ public final class ReservationList {
         }
     }
 
-    private CompletableFuture<Result<List<Reservations.Detail>>> withDetails(
-            Call call, List<Reservation> all, int from) {
+    private List<Reservations.Detail> withDetails(Call call, List<Reservation> all, int from) {
         return gateway.read(
-                call,
+                call.withLocalRead(),
                 state -> all.stream()
                         .skip(from)
                         .map(each -> Reservations.detail(state, each))

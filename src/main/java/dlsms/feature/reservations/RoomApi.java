@@ -1,7 +1,9 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Accounts;
+import dlsms.service.Call;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.AnswerInvitationRequest;
@@ -31,42 +33,35 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
     @Override
     public void setParty(SetPartyRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        Replies.send(
-                to,
-                incoming -> rooms.changeParty(
-                                incoming.callWithInputHash(request), id, request.getPeople(), request.getGuestsList())
-                        .thenCompose(written -> reservations.withDetails(incoming.read(), written)),
-                ReservationProtos::of);
+        Replies.send(to, incoming -> {
+            Call call = incoming.callWithInputHash(request);
+            var changed = rooms.changeParty(call, id, request.getPeople(), request.getGuestsList());
+            return ReservationProtos.of(reservations.withDetails(incoming.read(), changed));
+        });
     }
 
     @Override
     public void listInvitations(ListInvitationsRequest request, StreamObserver<ListInvitationsResponse> to) {
-        Replies.send(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(),
-                        request.getUser(),
-                        guest -> rooms.invitations(incoming.read(), guest)
-                                .thenApply(found -> found.map(all -> all.stream()
-                                        .map(each -> ReservationProtos.forGuest(each, guest))
-                                        .toList()))),
-                all -> ListInvitationsResponse.newBuilder()
-                        .addAllReservations(all)
-                        .build());
+        Replies.send(to, incoming -> {
+            UserId guest = accounts.resolve(incoming.read(), request.getUser());
+            var response = ListInvitationsResponse.newBuilder();
+            for (Reservations.Detail invitation : rooms.invitations(incoming.read(), guest)) {
+                response.addReservations(ReservationProtos.forGuest(invitation, guest));
+            }
+            return response.build();
+        });
     }
 
     @Override
     public void answerInvitation(AnswerInvitationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        Replies.send(
-                to,
-                incoming -> Convert.requireSet(request.hasAccept(), "accept")
-                        .then(valid -> accounts.resolve(incoming.read(), request.getUser()))
-                        .thenCompose(result -> result.then(guest -> rooms.answerInvitation(
-                                        incoming.call(""), id, guest, request.getAccept(), request.getWholeSeries())
-                                .thenCompose(written -> reservations.withDetails(incoming.read(), written))
-                                .thenApply(found -> found.map(detail -> ReservationProtos.forGuest(detail, guest))))),
-                answer -> answer);
+        Replies.send(to, incoming -> {
+            Convert.requireSet(request.hasAccept(), "accept");
+            UserId guest = accounts.resolve(incoming.read(), request.getUser());
+            var answered =
+                    rooms.answerInvitation(incoming.call(""), id, guest, request.getAccept(), request.getWholeSeries());
+            return ReservationProtos.forGuest(reservations.withDetails(incoming.read(), answered), guest);
+        });
     }
 
     @Override
@@ -83,15 +78,11 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
     @Override
     public void decideApproval(DecideApprovalRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        Replies.send(
-                to,
-                incoming -> Convert.requireSet(request.hasApprove(), "approve")
-                        .then(valid -> rooms.decideApproval(
-                                incoming.call("").withReason(request.getReason()),
-                                id,
-                                request.getApprove(),
-                                request.getWholeSeries()))
-                        .thenCompose(written -> reservations.withDetails(incoming.read(), written)),
-                ReservationProtos::of);
+        Replies.send(to, incoming -> {
+            Convert.requireSet(request.hasApprove(), "approve");
+            Call call = incoming.call("").withReason(request.getReason());
+            var decided = rooms.decideApproval(call, id, request.getApprove(), request.getWholeSeries());
+            return ReservationProtos.of(reservations.withDetails(incoming.read(), decided));
+        });
     }
 }

@@ -16,9 +16,10 @@ import dlsms.core.statemachine.CalendarChanges;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.integration.language.Language;
 import dlsms.integration.sheet.calendar.CalendarFile;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 
 /** Serves the times at which a room is taken as a calendar feed, whose address contains a device key. Thread-safe. */
 public final class RoomCalendars {
@@ -55,14 +55,14 @@ public final class RoomCalendars {
     private record Entry(Reservation reservation, Optional<String> host, Instant modifiedAt) {}
 
     /** @param language the language of the texts, such as {@code de}; the default language if it is not available */
-    public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
+    public byte[] read(Call call, String address, String language) {
         String key = address.endsWith(FILE_EXTENSION)
                 ? address.substring(0, address.length() - FILE_EXTENSION.length())
                 : "";
-        Language texts = gateway.translations().choose(language);
-        return gateway.read(call, state -> findFeed(state, key, texts))
-                .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
-                        .then(feed -> gateway.runAsync(() -> Result.ok(feed.toCalendarFile()))));
+        Language texts = Blocking.compute(() -> gateway.translations().choose(language)); // uses ICU
+        Feed feed = gateway.read(call, state -> findFeed(state, key, texts))
+                .orElseThrow(() -> new FailureException(Refusal.DEVICE_KEY_INVALID));
+        return Blocking.compute(feed::toCalendarFile);
     }
 
     private Optional<Feed> findFeed(LibraryState state, String key, Language texts) {

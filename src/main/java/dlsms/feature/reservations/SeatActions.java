@@ -18,11 +18,10 @@ import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.eligibility.SlotRules;
 import dlsms.service.Call;
 import dlsms.service.DryRun;
-import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Problem;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -81,25 +79,22 @@ public final class SeatActions {
     public record Actions(Optional<Reservation> reservation, List<ActionStatus> all, List<TimeQuota> timeQuotas) {}
 
     /** @param period if present, only reserving it is evaluated */
-    public CompletableFuture<Result<Actions>> listForSeat(Call call, UserId user, SeatId seat, Optional<Slot> period) {
+    public Actions listForSeat(Call call, UserId user, SeatId seat, Optional<Slot> period) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.checkMayQueryUser(call, user))
-                .then(valid -> gateway.read(call, state -> evaluate(state, call, user, seat, period, now)))
-                .thenApply(result -> result.flatMap(found -> found));
+        Inputs.check(Inputs.checkMayQueryUser(call, user));
+        return gateway.read(call, state -> evaluate(state, call, user, seat, period, now));
     }
 
-    private Result<Actions> evaluate(
+    private Actions evaluate(
             LibraryState state, Call call, UserId id, SeatId seat, Optional<Slot> period, Instant now) {
-        Optional<User> user = state.user(id);
-        if (user.isEmpty() || state.seat(seat).isEmpty()) {
-            Refusal unknown = user.isEmpty() ? Refusal.USER_UNKNOWN : Refusal.SEAT_UNKNOWN;
-            return Result.failed(new Failure.Rejected(unknown.rejected()));
-        }
-        String branch = state.seat(seat).orElseThrow().branch();
-        return Inputs.check(Inputs.allowedIf(call.actor().maySee(id, branch)))
-                .map(allowed -> period.isPresent()
-                        ? evaluateReserving(state, user.get(), seat, period.get(), now)
-                        : evaluateActions(state, call, user.get(), seat, now));
+        User user = state.user(id).orElseThrow(() -> new FailureException(Refusal.USER_UNKNOWN));
+        String branch = state.seat(seat)
+                .orElseThrow(() -> new FailureException(Refusal.SEAT_UNKNOWN))
+                .branch();
+        Inputs.check(Inputs.allowedIf(call.actor().maySee(id, branch)));
+        return period.isPresent()
+                ? evaluateReserving(state, user, seat, period.get(), now)
+                : evaluateActions(state, call, user, seat, now);
     }
 
     private Actions evaluateReserving(LibraryState state, User user, SeatId seat, Slot period, Instant now) {

@@ -11,7 +11,6 @@ import dlsms.core.model.SeatPreference;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.ReserveAnySeatResponse;
 import java.util.List;
@@ -26,47 +25,42 @@ final class SeatPreferenceProtos {
     private SeatPreferenceProtos() {}
 
     /** Returns the seat criteria of a user without guests. */
-    static Result<SeatCriteria> toCriteria(
+    static SeatCriteria toCriteria(
             UserId user, Timestamp start, Timestamp end, List<dlsms.wire.v1.SeatPreference> input) {
-        return Convert.slot(start, end)
-                .flatMap(slot ->
-                        parsePreferences(input).map(all -> new SeatCriteria(user, slot, all, PartyRequest.ALONE)));
+        return new SeatCriteria(user, Convert.slot(start, end), parsePreferences(input), PartyRequest.ALONE);
     }
 
-    private static Result<List<SeatPreference>> parsePreferences(List<dlsms.wire.v1.SeatPreference> input) {
-        return input.isEmpty() || input.size() > SeatCriteria.PREFERENCES_MAX
-                ? Convert.badValue(
-                        PREFERENCES_FIELD, "preferences must have 1 to " + SeatCriteria.PREFERENCES_MAX + " items")
-                : Result.mapAll(input, SeatPreferenceProtos::parsePreference);
+    private static List<SeatPreference> parsePreferences(List<dlsms.wire.v1.SeatPreference> input) {
+        if (input.isEmpty() || input.size() > SeatCriteria.PREFERENCES_MAX) {
+            throw Inputs.badValue(
+                    PREFERENCES_FIELD, "preferences must have 1 to " + SeatCriteria.PREFERENCES_MAX + " items");
+        }
+        return input.stream().map(SeatPreferenceProtos::parsePreference).toList();
     }
 
-    private static Result<SeatPreference> parsePreference(dlsms.wire.v1.SeatPreference input) {
+    private static SeatPreference parsePreference(dlsms.wire.v1.SeatPreference input) {
         if (input.getSeatId() != 0) {
-            return Result.ok(SeatPreference.of(new SeatId(input.getSeatId())));
+            return SeatPreference.of(new SeatId(input.getSeatId()));
         }
         List<String> ids = input.getFeaturesList();
         if (!ids.stream().allMatch(SeatFeature::isWellFormed)) {
-            return Convert.badValue(PREFERENCES_FIELD, "features must be among " + SeatFeature.VALID_IDS_TEXT);
+            throw Inputs.badValue(PREFERENCES_FIELD, "features must be among " + SeatFeature.VALID_IDS_TEXT);
         }
         List<String> features = Stream.concat(
                         Stream.of(Seat.POWER, Seat.MONITOR).filter(ids::contains),
                         SeatFeature.allOf(ids).stream().map(SeatFeature::fieldName))
                 .toList();
         if (features.size() > SeatFeature.BUILT_IN_IDS.size() + OwnFeatures.FEATURES_MAX) {
-            return Convert.badValue(PREFERENCES_FIELD, "features has more items than a library can have");
+            throw Inputs.badValue(PREFERENCES_FIELD, "features has more items than a library can have");
         }
         var place = new Scope(input.getBranch(), input.getArea());
-        return Inputs.check(
-                        Inputs.require(
-                                !place.branch().isBlank(),
-                                PREFERENCES_FIELD,
-                                "each preference needs a seat_id or a branch"),
-                        Inputs.place(place))
-                .map(valid -> new SeatPreference(
-                        Optional.empty(),
-                        place,
-                        features,
-                        Optional.of(input.getNearSeatId()).filter(id -> id > 0).map(SeatId::new)));
+        Inputs.check(
+                Inputs.require(
+                        !place.branch().isBlank(), PREFERENCES_FIELD, "each preference needs a seat_id or a branch"),
+                Inputs.place(place));
+        Optional<SeatId> near =
+                Optional.of(input.getNearSeatId()).filter(id -> id > 0).map(SeatId::new);
+        return new SeatPreference(Optional.empty(), place, features, near);
     }
 
     static dlsms.wire.v1.SeatPreference of(SeatPreference preference) {

@@ -3,9 +3,9 @@ package dlsms.feature.reservations;
 import com.google.protobuf.Timestamp;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Times;
+import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.feature.account.Accounts;
-import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
@@ -38,31 +38,25 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
 
     @Override
     public void createWaitlistEntry(CreateWaitlistEntryRequest request, StreamObserver<WaitlistEntry> to) {
+        Replies.send(to, incoming -> {
+            Waitlist.JoinRequest joinRequest = toJoinRequest(request);
+            waitlist.validate(incoming.read(), joinRequest);
+            UserId user = accounts.resolve(incoming.read(), request.getUser());
+            var joined = waitlist.join(incoming.call(""), user, joinRequest);
+            return entry(waitlist.viewOfJoined(incoming.read(), joined));
+        });
+    }
+
+    private static Waitlist.JoinRequest toJoinRequest(CreateWaitlistEntryRequest request) {
         Optional<SeatId> seat =
                 Optional.of(request.getSeatId()).filter(id -> id != 0).map(SeatId::new);
-        Replies.send(
-                to,
-                incoming -> toJoinRequest(request, seat)
-                        .then(joinRequest -> waitlist.validate(incoming.read(), joinRequest)
-                                .thenCompose(known ->
-                                        known.then(any -> accounts.resolve(incoming.read(), request.getUser())))
-                                .thenCompose(found ->
-                                        found.then(user -> waitlist.join(incoming.call(""), user, joinRequest)))
-                                .thenCompose(joined -> waitlist.viewOfJoined(incoming.read(), joined))),
-                WaitlistApi::entry);
+        String from = formatOptionalTime("desired_time", request.hasDesiredTime(), request.getDesiredTime());
+        String to = formatOptionalTime("desired_end_time", request.hasDesiredEndTime(), request.getDesiredEndTime());
+        return new Waitlist.JoinRequest(seat, request.getBranch(), from, to, request.getArea(), false);
     }
 
-    private static Result<Waitlist.JoinRequest> toJoinRequest(
-            CreateWaitlistEntryRequest request, Optional<SeatId> seat) {
-        return formatOptionalTime("desired_time", request.hasDesiredTime(), request.getDesiredTime())
-                .flatMap(from -> formatOptionalTime(
-                                "desired_end_time", request.hasDesiredEndTime(), request.getDesiredEndTime())
-                        .map(to -> new Waitlist.JoinRequest(
-                                seat, request.getBranch(), from, to, request.getArea(), false)));
-    }
-
-    private static Result<String> formatOptionalTime(String field, boolean isSet, Timestamp time) {
-        return isSet ? Convert.instant(field, time).map(Times::format) : Result.ok("");
+    private static String formatOptionalTime(String field, boolean isSet, Timestamp time) {
+        return isSet ? Times.format(Convert.instant(field, time)) : "";
     }
 
     @Override
@@ -70,8 +64,10 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
             ListWaitlistEntriesRequest request, StreamObserver<ListWaitlistEntriesResponse> to) {
         Replies.sendList(
                 to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> waitlist.viewsForUser(incoming.read(), user)),
+                incoming -> {
+                    UserId user = accounts.resolve(incoming.read(), request.getUser());
+                    return waitlist.viewsForUser(incoming.read(), user);
+                },
                 entries -> ListWaitlistEntriesResponse.newBuilder()
                         .addAllEntries(entries.stream().map(WaitlistApi::entry).toList())
                         .build());
@@ -79,14 +75,11 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
 
     @Override
     public void listBranchWaitlist(ListBranchWaitlistRequest request, StreamObserver<ListBranchWaitlistResponse> to) {
-        Replies.send(
-                to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX)
-                        .then(page -> page.afterNumber()
-                                .then(after -> waitlist.listForBranch(
-                                        incoming.read(), request.getBranch(), new WaitlistId(after), page.size() + 1))
-                                .thenApply(result -> result.map(found -> toPage(page, found)))),
-                answer -> answer);
+        Replies.send(to, incoming -> {
+            Page page = Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX);
+            var after = new WaitlistId(page.afterNumber());
+            return toPage(page, waitlist.listForBranch(incoming.read(), request.getBranch(), after, page.size() + 1));
+        });
     }
 
     private static ListBranchWaitlistResponse toPage(Page page, List<Waitlist.EntryView> found) {
@@ -98,20 +91,19 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
 
     @Override
     public void deleteWaitlistEntry(DeleteWaitlistEntryRequest request, StreamObserver<WaitlistEntry> to) {
-        Replies.send(
-                to,
-                incoming -> waitlist.leave(incoming.call(""), new WaitlistId(request.getEntryId()))
-                        .thenCompose(left -> waitlist.viewOfRemoved(incoming.read(), left)),
-                WaitlistApi::entry);
+        Replies.send(to, incoming -> {
+            var removed = waitlist.leave(incoming.call(""), new WaitlistId(request.getEntryId()));
+            return entry(waitlist.viewOfRemoved(incoming.read(), removed));
+        });
     }
 
     @Override
     public void notifyNext(NotifyNextRequest request, StreamObserver<NotifyNextResponse> to) {
-        Replies.send(
-                to,
-                incoming ->
-                        waitlist.notifyNext(incoming.call(""), new SeatId(request.getSeatId()), request.getMessage()),
-                notified -> notified.map(WaitlistApi::toResponse).orElseGet(NotifyNextResponse::getDefaultInstance));
+        Replies.send(to, incoming -> {
+            Optional<Waitlist.NotifiedUser> notified =
+                    waitlist.notifyNext(incoming.call(""), new SeatId(request.getSeatId()), request.getMessage());
+            return notified.map(WaitlistApi::toResponse).orElseGet(NotifyNextResponse::getDefaultInstance);
+        });
     }
 
     private static NotifyNextResponse toResponse(Waitlist.NotifiedUser notified) {

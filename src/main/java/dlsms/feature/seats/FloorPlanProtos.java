@@ -1,7 +1,6 @@
 package dlsms.feature.seats;
 
-import dlsms.service.Result;
-import dlsms.service.grpc.Convert;
+import dlsms.service.Inputs;
 import dlsms.wire.v1.AreaPlan;
 import dlsms.wire.v1.PlanShape;
 import java.util.List;
@@ -24,11 +23,11 @@ final class FloorPlanProtos {
     }
 
     /** Converts a floor plan from its message. A shape without a kind becomes a wall. */
-    static Result<List<dlsms.core.model.PlanShape>> fromProto(AreaPlan message) {
+    static List<dlsms.core.model.PlanShape> fromProto(AreaPlan message) {
         if (message.getShapesList().stream().anyMatch(shape -> shape.getKind() == PlanShape.Kind.UNRECOGNIZED)) {
-            return Convert.badValue("plan", "plan contains a shape of an unknown kind");
+            throw Inputs.badValue("plan", "plan contains a shape of an unknown kind");
         }
-        return Result.ok(message.getShapesList().stream()
+        return message.getShapesList().stream()
                 .map(shape -> new dlsms.core.model.PlanShape(
                         shape.getKind().getNumber() > 0
                                 ? dlsms.core.model.PlanShape.Kind.valueOf(
@@ -39,6 +38,6 @@ final class FloorPlanProtos {
                         shape.getWidth(),
                         shape.getHeight(),
                         shape.getText()))
-                .toList());
+                .toList();
     }
 }

@@ -5,14 +5,13 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.value.Slot;
 import dlsms.feature.seats.SharedRead.StateCopy;
+import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** Counts the free seats of each branch and area. The result is cached briefly for all callers. Thread-safe. */
 public final class FreeSeats {
@@ -32,8 +31,8 @@ public final class FreeSeats {
             String id, PlaceDetails details, int seats, int free, boolean open, List<PlaceCounts> areas) {}
 
     /** Returns the counts of all branches, ordered by id. */
-    public CompletableFuture<Result<List<PlaceCounts>>> currentCounts() {
-        return counts.get();
+    public List<PlaceCounts> currentCounts(Call call) {
+        return counts.get(call.basis());
     }
 
     private static List<PlaceCounts> count(StateCopy stateCopy, Instant now) {

@@ -8,7 +8,7 @@ import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permit;
 import dlsms.net.gate.Permits;
 import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.grpc.DirectCalls;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.GetPictureFileRequest;
@@ -19,7 +19,6 @@ import dlsms.wire.v1.SetSeatPictureRequest;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Implements the gRPC service dlsms.v1.PictureService. */
 public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase {
@@ -36,24 +35,22 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
     public void setAreaPicture(SetAreaPictureRequest request, StreamObserver<Picture> to) {
         Replies.send(
                 to,
-                incoming -> pictures.set(
+                incoming -> toProto(pictures.set(
                         incoming.call(""),
                         new Scope(request.getBranch(), request.getArea()),
                         content(request.hasContent(), request.getContent()),
-                        request.getDescriptionsMap()),
-                PictureApi::toProto);
+                        request.getDescriptionsMap())));
     }
 
     @Override
     public void setSeatPicture(SetSeatPictureRequest request, StreamObserver<Picture> to) {
         Replies.send(
                 to,
-                incoming -> pictures.set(
+                incoming -> toProto(pictures.set(
                         incoming.call(""),
                         new SeatId(request.getSeatId()),
                         content(request.hasContent(), request.getContent()),
-                        request.getDescriptionsMap()),
-                PictureApi::toProto);
+                        request.getDescriptionsMap())));
     }
 
     private static Optional<byte[]> content(boolean isSet, ByteString content) {
@@ -63,13 +60,12 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
     @Override
     public void getPictureFile(GetPictureFileRequest request, StreamObserver<HttpBody> to) {
         Optional<Limit> reachedLimit = DirectCalls.isInDirectCall() ? Optional.empty() : acquirePermit();
-        Replies.send(
-                to,
-                incoming -> reachedLimit.isEmpty()
-                        ? pictures.readFile(incoming.read(), request.getHash())
-                        : CompletableFuture.completedFuture(
-                                Result.<HttpBody>failed(Failure.Busy.of(reachedLimit.get()))),
-                file -> file);
+        Replies.send(to, incoming -> {
+            if (reachedLimit.isPresent()) {
+                throw new FailureException(Failure.Busy.of(reachedLimit.get()));
+            }
+            return pictures.readFile(incoming.read(), request.getHash());
+        });
     }
 
     /** Acquires a download permit for the current call. Returns the exceeded limit, or empty on success. */

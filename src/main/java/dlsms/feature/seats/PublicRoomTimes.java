@@ -12,15 +12,14 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.feature.seats.SharedRead.StateCopy;
+import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
@@ -57,8 +56,8 @@ public final class PublicRoomTimes {
      */
     record Room(Seat seat, List<Slot> freePeriods, List<Slot> closedPeriods, List<LocalDate> restrictedDays) {}
 
-    CompletableFuture<Result<Library>> current() {
-        return times.get();
+    Library current(Call call) {
+        return times.get(call.basis());
     }
 
     private static Library compute(StateCopy state, Instant now) {

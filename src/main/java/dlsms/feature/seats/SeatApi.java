@@ -12,8 +12,7 @@ import dlsms.feature.notices.NoticeFeed;
 import dlsms.feature.settings.ChangePreviewProtos;
 import dlsms.feature.settings.Places;
 import dlsms.service.Call;
-import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.Inputs;
 import dlsms.service.SearchText;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.IdentityCache;
@@ -55,7 +54,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Implements the gRPC service dlsms.v1.SeatService. */
@@ -101,29 +99,28 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     public void listBranches(ListBranchesRequest request, StreamObserver<ListBranchesResponse> to) {
         Replies.send(
                 to,
-                incoming -> readBranches(incoming.read()),
-                all -> ListBranchesResponse.newBuilder().addAllBranches(all).build());
+                incoming -> ListBranchesResponse.newBuilder()
+                        .addAllBranches(readBranches(incoming.read()))
+                        .build());
     }
 
-    private CompletableFuture<Result<List<Branch>>> readBranches(Call call) {
-        return seats.branches(call)
-                .thenCompose(result -> result.then(found -> places.all(call.withLocalRead(result.index()))
-                        .thenApply(known -> known.map(details -> found.stream()
-                                .map(each -> SeatProtos.toBranchProto(each, details))
-                                .sorted(Comparator.comparing(Branch::getName, SearchText.NATURAL_ORDER))
-                                .toList()))));
+    private List<Branch> readBranches(Call call) {
+        List<Seats.Branch> found = seats.branches(call);
+        Map<Scope, PlaceDetails> details = places.all(call.withLocalRead());
+        return found.stream()
+                .map(each -> SeatProtos.toBranchProto(each, details))
+                .sorted(Comparator.comparing(Branch::getName, SearchText.NATURAL_ORDER))
+                .toList();
     }
 
     @Override
     public void updateBranch(UpdateBranchRequest request, StreamObserver<Branch> to) {
         var scope = new Scope(request.getBranch(), "");
-        Replies.send(
-                to,
-                incoming -> UpdateMasks.apply(request)
-                        .then(changed -> places.change(incoming.call(""), scope, SeatChangeProtos.toChange(changed)))
-                        .thenCompose(result -> result.thenRead(savedDetails -> readBranches(incoming.read())
-                                .thenApply(all -> all.map(found -> changedBranch(found, savedDetails))))),
-                branch -> branch);
+        Replies.send(to, incoming -> {
+            PlaceDetails.Change change = SeatChangeProtos.toChange(UpdateMasks.apply(request));
+            PlaceDetails savedDetails = places.change(incoming.call(""), scope, change);
+            return changedBranch(readBranches(incoming.read()), savedDetails);
+        });
     }
 
     /**
@@ -143,15 +140,15 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     public void listAreas(ListAreasRequest request, StreamObserver<ListAreasResponse> to) {
         Replies.send(
                 to,
-                incoming -> buildAreas(incoming.read(), request.getBranch()),
-                all -> ListAreasResponse.newBuilder().addAllAreas(all).build());
+                incoming -> ListAreasResponse.newBuilder()
+                        .addAllAreas(buildAreas(incoming.read(), request.getBranch()))
+                        .build());
     }
 
-    private CompletableFuture<Result<List<Area>>> buildAreas(Call call, String branch) {
+    private List<Area> buildAreas(Call call, String branch) {
         var filter = new Seats.Filter(branch, "", Optional.empty(), Optional.empty(), false, List.of(), false);
-        return requireBranch(call, branch, seats.findWithTimes(call, filter, Optional.empty()))
-                .thenCompose(result -> result.then(found -> places.all(call.withLocalRead(result.index()))
-                        .thenApply(known -> known.map(details -> buildAreas(found, details)))));
+        List<Seats.SeatView> found = findInKnownBranch(call, filter, Optional.empty());
+        return buildAreas(found, places.all(call.withLocalRead()));
     }
 
     private static Map<Scope, Long> countByArea(List<Seats.SeatView> seats) {
@@ -171,23 +168,16 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     @Override
     public void updateArea(UpdateAreaRequest request, StreamObserver<Area> to) {
         var scope = new Scope(request.getBranch(), request.getArea());
-        Replies.send(
-                to,
-                incoming -> UpdateMasks.apply(request)
-                        .flatMap(SeatChangeProtos::toChange)
-                        .then(change -> places.change(
-                                incoming.call("").withExpectedRevision(request.getExpectedRevision()), scope, change))
-                        .thenCompose(result -> result.thenRead(savedDetails -> buildAreas(
-                                        incoming.read(), savedDetails.scope().branch())
-                                .thenApply(all -> all.map(found -> found.stream()
-                                        .filter(each -> each.getId()
-                                                .equals(savedDetails.scope().area()))
-                                        .findFirst()
-                                        .orElseGet(() -> SeatProtos.area(
-                                                savedDetails.scope(),
-                                                0,
-                                                Map.of(savedDetails.scope(), savedDetails))))))),
-                area -> area);
+        Replies.send(to, incoming -> {
+            PlaceDetails.Change change = SeatChangeProtos.toChange(UpdateMasks.apply(request));
+            Call call = incoming.call("").withExpectedRevision(request.getExpectedRevision());
+            PlaceDetails savedDetails = places.change(call, scope, change);
+            Scope area = savedDetails.scope();
+            return buildAreas(incoming.read(), area.branch()).stream()
+                    .filter(each -> each.getId().equals(area.area()))
+                    .findFirst()
+                    .orElseGet(() -> SeatProtos.area(area, 0, Map.of(area, savedDetails)));
+        });
     }
 
     @Override
@@ -199,33 +189,29 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         });
     }
 
-    private CompletableFuture<Result<List<Seats.SeatView>>> findSeats(Call call, ListSeatsRequest request) {
-        return parsePage(request)
-                .flatMap(page -> page.afterNumber())
-                .flatMap(after -> parseFilter(request))
-                .then(filter -> Convert.window(request.getStartTime(), request.getEndTime())
-                        .then(window ->
-                                requireBranch(call, filter.branch(), seats.findWithTimes(call, filter, window))));
+    private List<Seats.SeatView> findSeats(Call call, ListSeatsRequest request) {
+        parsePage(request).afterNumber(); // refuses a bad page before the search
+        return findInKnownBranch(
+                call, parseFilter(request), Convert.window(request.getStartTime(), request.getEndTime()));
     }
 
     // Turns an empty list of seats into a refusal if the branch does not exist.
-    private CompletableFuture<Result<List<Seats.SeatView>>> requireBranch(
-            Call call, String branch, CompletableFuture<Result<List<Seats.SeatView>>> seatsFound) {
-        return seatsFound.thenCompose(found -> found.then(list -> list.isEmpty() && !branch.isEmpty()
-                ? seats.findBranch(call, branch).thenApply(name -> name.flatMap(any -> found))
-                : seatsFound));
+    private List<Seats.SeatView> findInKnownBranch(Call call, Seats.Filter filter, Optional<Slot> window) {
+        List<Seats.SeatView> found = seats.findWithTimes(call, filter, window);
+        if (found.isEmpty() && !filter.branch().isEmpty()) {
+            seats.findBranch(call, filter.branch());
+        }
+        return found;
     }
 
-    private static Result<Page> parsePage(ListSeatsRequest request) {
+    private static Page parsePage(ListSeatsRequest request) {
         return Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX);
     }
 
     // Returns the requested page of the seats. The page size and token were validated before the search.
     private static ListSeatsResponse toPageResponse(ListSeatsRequest request, List<Seats.SeatView> found) {
-        if (!(parsePage(request) instanceof Result.Ok<Page>(Page page, var ignored)
-                && page.afterNumber() instanceof Result.Ok<Integer>(Integer after, var alsoIgnored))) {
-            throw new IllegalStateException("no page: " + request.getPageToken());
-        }
+        Page page = parsePage(request);
+        int after = page.afterNumber();
         List<Seats.SeatView> rest =
                 found.stream().filter(view -> view.seat().id().value() > after).toList();
         return toListResponse(page.of(rest)).toBuilder()
@@ -239,65 +225,63 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         return response.build();
     }
 
-    private static Result<Seats.Filter> parseFilter(ListSeatsRequest request) {
+    private static Seats.Filter parseFilter(ListSeatsRequest request) {
         List<String> features = request.getFeaturesList();
-        return validateFeatures(features)
-                .map(valid -> new Seats.Filter(
-                        request.getBranch().equals(ALL_BRANCHES) ? "" : request.getBranch(),
-                        request.getArea(),
-                        featureFilter(features, SeatProtos.POWER),
-                        featureFilter(features, SeatProtos.MONITOR),
-                        request.getAvailableOnly(),
-                        SeatFeature.allOf(features),
-                        request.getRetired()));
+        validateFeatures(features);
+        return new Seats.Filter(
+                request.getBranch().equals(ALL_BRANCHES) ? "" : request.getBranch(),
+                request.getArea(),
+                featureFilter(features, SeatProtos.POWER),
+                featureFilter(features, SeatProtos.MONITOR),
+                request.getAvailableOnly(),
+                SeatFeature.allOf(features),
+                request.getRetired());
     }
 
     private static Optional<Boolean> featureFilter(List<String> features, String feature) {
         return features.contains(feature) ? Optional.of(true) : Optional.empty();
     }
 
-    private static Result<List<String>> validateFeatures(List<String> features) {
-        return features.stream()
-                .filter(feature -> !SeatFeature.isWellFormed(feature))
-                .findFirst()
-                .map(SeatApi::unknownFeature)
-                .orElseGet(() -> Result.ok(features));
-    }
-
-    private static Result<List<String>> unknownFeature(String feature) {
-        return Result.failed(Failure.Invalid.of(
-                Failure.InvalidReason.BAD_VALUE,
-                "features",
-                "no seat has '" + feature + "': features are " + SeatFeature.VALID_IDS_TEXT));
+    private static void validateFeatures(List<String> features) {
+        for (String feature : features) {
+            if (!SeatFeature.isWellFormed(feature)) {
+                throw Inputs.badValue(
+                        "features", "no seat has '" + feature + "': features are " + SeatFeature.VALID_IDS_TEXT);
+            }
+        }
     }
 
     @Override
     public void getSeat(GetSeatRequest request, StreamObserver<Seat> to) {
         Replies.send(
-                to, incoming -> seats.get(incoming.read(), new SeatId(request.getSeatId())), SeatProtos::toSeatProto);
+                to, incoming -> SeatProtos.toSeatProto(seats.get(incoming.read(), new SeatId(request.getSeatId()))));
     }
 
     @Override
     public void getSeatLabel(GetSeatLabelRequest request, StreamObserver<SeatLabel> to) {
         Replies.send(
                 to,
-                incoming -> seats.label(new SeatId(request.getSeatId())),
-                label -> SeatLabel.newBuilder().setLabel(label).build());
+                incoming -> SeatLabel.newBuilder()
+                        .setLabel(seats.label(incoming.read(), new SeatId(request.getSeatId())))
+                        .build());
     }
 
     @Override
     public void getRoomTimes(GetRoomTimesRequest request, StreamObserver<RoomTimes> to) {
-        Replies.sendSized(to, incoming -> roomTimes.current(), PublicRoomTimes.Library::roomCount, roomTimesCache::get);
+        Replies.sendSized(
+                to,
+                incoming -> roomTimes.current(incoming.read()),
+                PublicRoomTimes.Library::roomCount,
+                roomTimesCache::get);
     }
 
     @Override
     public void getAvailability(GetAvailabilityRequest request, StreamObserver<Availability> to) {
-        Result<Slot> window = Convert.toOrderedSlot(request.getStartTime(), request.getEndTime());
-        Replies.send(
-                to,
-                incoming -> window.then(
-                        slot -> seats.windowAvailability(incoming.read(), new SeatId(request.getSeatId()), slot)),
-                SeatProtos::toAvailabilityProto);
+        Replies.send(to, incoming -> {
+            Slot window = Convert.toOrderedSlot(request.getStartTime(), request.getEndTime());
+            return SeatProtos.toAvailabilityProto(
+                    seats.windowAvailability(incoming.read(), new SeatId(request.getSeatId()), window));
+        });
     }
 
     @Override
@@ -309,55 +293,48 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 features.contains(SeatProtos.POWER),
                 features.contains(SeatProtos.MONITOR),
                 request.getClosed());
-        Replies.send(
-                to,
-                incoming -> validateFeatures(features)
-                        .then(valid ->
-                                seats.add(incoming.call(""), command, SeatChangeProtos.additionalAttributes(request))),
-                SeatProtos::toSeatProto);
+        Replies.send(to, incoming -> {
+            validateFeatures(features);
+            return SeatProtos.toSeatProto(
+                    seats.add(incoming.call(""), command, SeatChangeProtos.additionalAttributes(request)));
+        });
     }
 
     @Override
     public void updateSeat(UpdateSeatRequest request, StreamObserver<Seat> to) {
-        Replies.send(
-                to,
-                incoming -> toCommand(request, LibraryCommand.WhenReserved.REFUSE)
-                        .then(command -> seats.change(incoming.call("").withReason(request.getReason()), command)),
-                SeatProtos::toSeatProto);
+        Replies.send(to, incoming -> {
+            LibraryCommand.ChangeSeat command = toCommand(request, LibraryCommand.WhenReserved.REFUSE);
+            return SeatProtos.toSeatProto(seats.change(incoming.call("").withReason(request.getReason()), command));
+        });
     }
 
     @Override
     public void previewSeatUpdate(UpdateSeatRequest request, StreamObserver<ChangePreview> to) {
         Replies.sendSized(
                 to,
-                incoming -> toCommand(request, LibraryCommand.WhenReserved.MOVE)
-                        .then(command -> seats.preview(incoming.read(), command)),
+                incoming -> seats.preview(incoming.read(), toCommand(request, LibraryCommand.WhenReserved.MOVE)),
                 preview -> preview.reservations().size(),
                 preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
     /** @param byDefault what happens to the affected reservations if the request doesn't say */
-    private static Result<LibraryCommand.ChangeSeat> toCommand(
+    private static LibraryCommand.ChangeSeat toCommand(
             UpdateSeatRequest request, LibraryCommand.WhenReserved byDefault) {
         LibraryCommand.WhenReserved unlessMoved =
                 request.getCancelReservations() ? LibraryCommand.WhenReserved.CANCEL : byDefault;
-        return UpdateMasks.apply(request)
-                .flatMap(SeatChangeProtos::toChange)
-                .map(change -> new LibraryCommand.ChangeSeat(
-                        new SeatId(request.getSeatId()),
-                        change,
-                        request.getMoveReservations() ? LibraryCommand.WhenReserved.MOVE : unlessMoved,
-                        request.getFurtherSeatIdsList().stream()
-                                .map(SeatId::new)
-                                .toList()));
+        return new LibraryCommand.ChangeSeat(
+                new SeatId(request.getSeatId()),
+                SeatChangeProtos.toChange(UpdateMasks.apply(request)),
+                request.getMoveReservations() ? LibraryCommand.WhenReserved.MOVE : unlessMoved,
+                request.getFurtherSeatIdsList().stream().map(SeatId::new).toList());
     }
 
     @Override
     public void getSeatReport(GetSeatReportRequest request, StreamObserver<SeatReport> to) {
         Replies.send(
                 to,
-                incoming -> seats.getReport(incoming.read(), new SeatId(request.getSeatId())),
-                SeatProtos::toStaffReport);
+                incoming ->
+                        SeatProtos.toStaffReport(seats.getReport(incoming.read(), new SeatId(request.getSeatId()))));
     }
 
     @Override
@@ -365,8 +342,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         var command = new LibraryCommand.EndSeatReport(new SeatId(request.getSeatId()), request.getCloseForToday());
         Replies.send(
                 to,
-                incoming -> seats.endReport(incoming.call("").withReason(request.getReason()), command),
-                SeatProtos::toSeatProto);
+                incoming -> SeatProtos.toSeatProto(
+                        seats.endReport(incoming.call("").withReason(request.getReason()), command)));
     }
 
     @Override
@@ -382,15 +359,12 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     @Override
     public void watchSeats(WatchSeatsRequest request, StreamObserver<SeatsChange> to) {
         var watcher = new WatchSeatsApi((ServerCallStreamObserver<SeatsChange>) to, changeProtoCache);
-        Replies.startStream(
-                to,
-                incoming -> seats.findBranch(incoming.read().withBatchedRead(), request.getBranch())
-                        .thenCompose(result -> result.then(
-                                branch -> notices.listenFromNow(incoming.actor().user(), watcher)
-                                        .thenApply(watcher::attach)
-                                        .thenCompose(any ->
-                                                feed.watch(branch, result.index(), request.getAfterIndex(), watcher))
-                                        .thenApply(watch -> Result.ok(watcher.attach(watch))))));
+        Replies.startStream(to, incoming -> {
+            Call call = incoming.read().withBatchedRead();
+            String branch = seats.findBranch(call, request.getBranch());
+            watcher.attach(notices.listenFromNow(incoming.actor().user(), watcher));
+            watcher.attach(feed.watch(branch, call.basis().index(), request.getAfterIndex(), watcher));
+        });
     }
 
     private static SeatsChange toProto(SeatFeed.Change change) {

@@ -12,7 +12,6 @@ import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Slot;
 import dlsms.integration.language.LanguageTags;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.CreateSeatRequest;
 import dlsms.wire.v1.SeatClosing;
@@ -41,14 +40,14 @@ final class SeatChangeProtos {
         return request.hasPublicRoomTimes() ? change.withPublicRoomTimes(request.getPublicRoomTimes()) : change;
     }
 
-    static Result<PlaceDetails.Change> toChange(UpdateAreaRequest request) {
-        return FloorPlanProtos.fromProto(request.getPlan())
-                .map(plan -> new PlaceDetails.Change(
-                                request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
-                                request.hasFloor() ? Optional.of(request.getFloor()) : Optional.empty(),
-                                request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
-                                request.hasPlan() ? Optional.of(plan) : Optional.empty())
-                        .with(parseTranslatedNames(request, request.getNamesMap())));
+    static PlaceDetails.Change toChange(UpdateAreaRequest request) {
+        List<dlsms.core.model.PlanShape> plan = FloorPlanProtos.fromProto(request.getPlan());
+        return new PlaceDetails.Change(
+                        request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
+                        request.hasFloor() ? Optional.of(request.getFloor()) : Optional.empty(),
+                        request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
+                        request.hasPlan() ? Optional.of(plan) : Optional.empty())
+                .with(parseTranslatedNames(request, request.getNamesMap()));
     }
 
     /** Reads and trims the translated names, so that a blank name counts as empty. */
@@ -60,21 +59,21 @@ final class SeatChangeProtos {
         return names;
     }
 
-    static Result<SeatChange> toChange(UpdateSeatRequest request) {
-        return parseFeatures(request)
-                .flatMap(features -> parseClosure(request)
-                        .map(closing -> new SeatChange(
-                                request.hasLabel() ? Optional.of(request.getLabel()) : Optional.empty(),
-                                request.hasPower() ? Optional.of(request.getPower()) : Optional.empty(),
-                                request.hasMonitor() ? Optional.of(request.getMonitor()) : Optional.empty(),
-                                parseMaintenance(request, closing),
-                                features,
-                                NamedFieldCodec.readQuantities(request),
-                                closing,
-                                position(request.hasPosition(), request.getPosition()),
-                                request.hasRetired() ? Optional.of(request.getRetired()) : Optional.empty(),
-                                request.hasArea() ? Optional.of(request.getArea()) : Optional.empty(),
-                                NamedFieldCodec.read(SeatText.values(), request))));
+    static SeatChange toChange(UpdateSeatRequest request) {
+        SortedMap<SeatFeature, Boolean> features = parseFeatures(request);
+        Optional<SeatDetails.Closure> closing = parseClosure(request);
+        return new SeatChange(
+                request.hasLabel() ? Optional.of(request.getLabel()) : Optional.empty(),
+                request.hasPower() ? Optional.of(request.getPower()) : Optional.empty(),
+                request.hasMonitor() ? Optional.of(request.getMonitor()) : Optional.empty(),
+                parseMaintenance(request, closing),
+                features,
+                NamedFieldCodec.readQuantities(request),
+                closing,
+                position(request.hasPosition(), request.getPosition()),
+                request.hasRetired() ? Optional.of(request.getRetired()) : Optional.empty(),
+                request.hasArea() ? Optional.of(request.getArea()) : Optional.empty(),
+                NamedFieldCodec.read(SeatText.values(), request));
     }
 
     /** Returns the attributes of a new seat that the AddSeat command has no fields for. */
@@ -99,7 +98,7 @@ final class SeatChangeProtos {
         return isGiven ? Optional.of(new SeatDetails.Position(position.getX(), position.getY())) : Optional.empty();
     }
 
-    private static Result<SortedMap<SeatFeature, Boolean>> parseFeatures(UpdateSeatRequest request) {
+    private static SortedMap<SeatFeature, Boolean> parseFeatures(UpdateSeatRequest request) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         for (SeatFeature feature : SeatFeature.BUILT_IN) {
             var field = UpdateSeatRequest.getDescriptor().findFieldByName(feature.fieldName());
@@ -109,13 +108,10 @@ final class SeatChangeProtos {
         }
         Map<String, Boolean> ownFeatures = request.getOwnFeaturesMap();
         if (ownFeatures.size() > OwnFeatures.FEATURES_MAX) {
-            return Convert.badValue("own_features", "own_features has at most " + OwnFeatures.FEATURES_MAX + " keys");
+            throw Inputs.badValue("own_features", "own_features has at most " + OwnFeatures.FEATURES_MAX + " keys");
         }
-        return Result.mapAll(List.copyOf(ownFeatures.keySet()), id -> Inputs.ownFeature("own_features", id))
-                .map(parsed -> {
-                    parsed.forEach(feature -> features.put(feature, ownFeatures.get(feature.fieldName())));
-                    return features;
-                });
+        ownFeatures.forEach((id, isPresent) -> features.put(Inputs.ownFeature("own_features", id), isPresent));
+        return features;
     }
 
     /** If an open-ended closure says when the seat closes, {@code closed} doesn't close it earlier. */
@@ -126,29 +122,29 @@ final class SeatChangeProtos {
         return request.hasClosed() && !hasOwnStart ? Optional.of(request.getClosed()) : Optional.empty();
     }
 
-    private static Result<Optional<SeatDetails.Closure>> parseClosure(UpdateSeatRequest request) {
+    private static Optional<SeatDetails.Closure> parseClosure(UpdateSeatRequest request) {
         if (request.hasRemoveClosingTime()) {
-            return parseClosureRemoval(request).map(Optional::of);
+            return Optional.of(parseClosureRemoval(request));
         }
         SeatClosing closing = request.getClosing();
         if (!request.hasClosing()) {
-            return Result.ok(Optional.empty());
+            return Optional.empty();
         }
         if (closing.hasStartTime() && !closing.hasEndTime()) {
-            return Convert.toOrderedSlot(closing.getStartTime(), Convert.timestamp(SeatDetails.Closure.NO_END))
-                    .map(slot -> Optional.of(SeatDetails.Closure.openEnded(
-                            slot.start(), closing.getReason().isEmpty() ? request.getReason() : closing.getReason())));
+            Slot slot = Convert.toOrderedSlot(closing.getStartTime(), Convert.timestamp(SeatDetails.Closure.NO_END));
+            return Optional.of(SeatDetails.Closure.openEnded(
+                    slot.start(), closing.getReason().isEmpty() ? request.getReason() : closing.getReason()));
         }
-        Result<Slot> slot = closing.hasStartTime() || closing.hasEndTime()
+        Slot slot = closing.hasStartTime() || closing.hasEndTime()
                 ? Convert.toOrderedSlot(closing.getStartTime(), closing.getEndTime())
-                : Result.ok(SeatDetails.Closure.NONE.slot());
-        return slot.map(when -> Optional.of(new SeatDetails.Closure(when, closing.getReason())));
+                : SeatDetails.Closure.NONE.slot();
+        return Optional.of(new SeatDetails.Closure(slot, closing.getReason()));
     }
 
-    private static Result<SeatDetails.Closure> parseClosureRemoval(UpdateSeatRequest request) {
-        return request.hasClosing()
-                ? Convert.badValue("remove_closing_time", "remove_closing_time can't be combined with closing")
-                : Convert.instant("remove_closing_time", request.getRemoveClosingTime())
-                        .map(SeatDetails.Closure::removalOf);
+    private static SeatDetails.Closure parseClosureRemoval(UpdateSeatRequest request) {
+        if (request.hasClosing()) {
+            throw Inputs.badValue("remove_closing_time", "remove_closing_time can't be combined with closing");
+        }
+        return SeatDetails.Closure.removalOf(Convert.instant("remove_closing_time", request.getRemoveClosingTime()));
     }
 }

@@ -5,9 +5,10 @@ import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.SeatId;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -224,17 +225,17 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     /**
-     * Subscribes a watcher to a branch. The first update has the changes since {@code after} if this node still has
-     * them, and otherwise all seats.
+     * Subscribes a watcher to a branch, and waits until it has got the first update. That update has the changes since
+     * {@code after} if this node still has them, and otherwise all seats.
      *
      * @param branch the branch's stored name
      * @param minIndex an applied log entry that the first update must reflect
      * @param after the index of the last update that the watcher received; 0 for none
      */
-    public CompletableFuture<Watch> watch(String branch, long minIndex, long after, Watcher watcher) {
-        return CompletableFuture.supplyAsync(
-                () -> registerWatch(branch, after, watcher),
-                begin -> executor.execute(() -> startWhenCaughtUp(minIndex, begin)));
+    public Watch watch(String branch, long minIndex, long after, Watcher watcher) {
+        var registration = new FutureTask<>(() -> registerWatch(branch, after, watcher));
+        executor.execute(() -> startWhenCaughtUp(minIndex, registration));
+        return Blocking.await(registration);
     }
 
     /** A new watcher that waits until the feed has reached a log index. */
@@ -322,20 +323,24 @@ public final class SeatFeed implements AutoCloseable {
         readState();
     }
 
+    // Reads on another thread, because watchers need the feed's thread meanwhile. Copies may arrive out of order.
     private void readState() {
-        gateway.read(
-                        Call.bySystem("", UPDATE_INTERVAL_MIN.multipliedBy(10)).withLocalRead(0),
+        Blocking.start(() -> {
+            try {
+                Call call =
+                        Call.bySystem("", UPDATE_INTERVAL_MIN.multipliedBy(10)).withLocalRead(0);
+                StateCopy stateCopy = gateway.read(
+                        call,
                         state -> new StateCopy(
                                 state.timetable(),
                                 state.calendars(),
                                 gateway.appliedIndex(),
-                                gateway.machine().settingsVersion()))
-                .thenAccept(result -> {
-                    switch (result) {
-                        case Result.Ok<StateCopy>(StateCopy stateCopy, var ignored) -> run(() -> update(stateCopy));
-                        case Result.Failed<StateCopy> busy -> onStateChanged(); // retry: the next read sees all changes
-                    }
-                });
+                                gateway.machine().settingsVersion()));
+                run(() -> update(stateCopy));
+            } catch (FailureException _) {
+                onStateChanged(); // retry: the next read sees all changes
+            }
+        });
     }
 
     /** Records the changes since the previous read of the state, and sends them to the watchers. */

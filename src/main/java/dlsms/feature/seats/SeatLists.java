@@ -6,9 +6,10 @@ import dlsms.core.model.state.Timetable;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.integration.cache.CacheKey;
 import dlsms.integration.cache.CachedAnswer;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.concurrent.Executor;
  */
 final class SeatLists {
 
-    /** With more seats than this, a list is computed on a separate thread, to keep the I/O thread free. */
+    /** With more seats than this, a list is computed with {@link Blocking#compute}. */
     private static final int INLINE_SEATS_MAX = 200;
 
     /**
@@ -58,7 +59,7 @@ final class SeatLists {
     private record StateCopy(
             SeatQuery query, Timetable seats, long version, SeatViews views, Optional<String> cluster) {}
 
-    CompletableFuture<Result<SeatList>> query(Call call, SeatQuery query) {
+    SeatList query(Call call, SeatQuery query) {
         Cooldown cooldown = cooldowns.get(query);
         Duration remaining = call.timeout().minusMillis(COOLDOWN_MILLIS);
         return cooldown == null || !remaining.isPositive()
@@ -72,22 +73,44 @@ final class SeatLists {
     private final class Cooldown {
 
         private final CompletableFuture<Void> cooldownEnd = new CompletableFuture<>();
-        private final Map<Call.Freshness, CompletableFuture<Result<SeatList>>> answers = new ConcurrentHashMap<>();
+        private final Map<Call.Freshness, CompletableFuture<SharedList>> answers = new ConcurrentHashMap<>();
 
-        CompletableFuture<Result<SeatList>> queryAfterCooldown(Call call, SeatQuery query) {
-            if (call.timeout().compareTo(SHARED_READ_TIMEOUT) < 0) {
-                return cooldownEnd.thenCompose(now -> queryNow(call, query)); // a shared read may take too long
+        SeatList queryAfterCooldown(Call call, SeatQuery query) {
+            if (call.timeout().compareTo(SHARED_READ_TIMEOUT) < 0) { // a shared read may take too long
+                Blocking.await(cooldownEnd);
+                return queryNow(call, query);
             }
-            var sharedCall = new Call(call.actor(), "", SHARED_READ_TIMEOUT, call.freshness());
-            return answers.computeIfAbsent(
-                    call.freshness(), fresh -> cooldownEnd.thenCompose(now -> queryNow(sharedCall, query)));
+            CompletableFuture<SharedList> answer = answers.computeIfAbsent(
+                    call.freshness(),
+                    _ -> CompletableFuture.supplyAsync(() -> queryForAll(call, query), Blocking::start));
+            try {
+                SharedList shared = Blocking.await(answer);
+                call.basis().recordRead(shared.index());
+                return shared.list();
+            } catch (FailureException e) {
+                throw Gateway.readFailure(call, e.failure());
+            }
+        }
+
+        private SharedList queryForAll(Call firstCall, SeatQuery query) {
+            Blocking.await(cooldownEnd);
+            var sharedCall = new Call(firstCall.actor(), "", SHARED_READ_TIMEOUT, firstCall.freshness());
+            SeatList list = queryNow(sharedCall, query);
+            return new SharedList(list, sharedCall.basis().index());
         }
     }
 
-    private CompletableFuture<Result<SeatList>> queryNow(Call call, SeatQuery query) {
-        return gateway.read(call, state -> copyState(state, query))
-                .thenCompose(result -> result.then(stateCopy -> getOrCompute(stateCopy, query)
-                        .thenApply(answer -> new Result.Ok<>(answer.value(), result.index()))));
+    private record SharedList(SeatList list, long index) {}
+
+    private SeatList queryNow(Call call, SeatQuery originalQuery) {
+        StateCopy stateCopy = gateway.read(call, state -> copyState(state, originalQuery));
+        SeatQuery query = stateCopy.query();
+        if (!query.isCacheable() || stateCopy.cluster().isEmpty()) {
+            return compute(stateCopy, originalQuery).value();
+        }
+        var key = new CacheKey(stateCopy.cluster().get(), query.scope(), stateCopy.version(), query.text());
+        return cache.get(key, stateCopy.views().now(), () -> compute(stateCopy, originalQuery))
+                .value();
     }
 
     /** Captures the state for a query. Runs on the main loop. */
@@ -101,27 +124,13 @@ final class SeatLists {
                 state.cluster().map(Cluster::id));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> getOrCompute(StateCopy stateCopy, SeatQuery originalQuery) {
-        SeatQuery query = stateCopy.query();
-        if (!query.isCacheable()) {
-            return compute(stateCopy, originalQuery);
-        }
-        return stateCopy
-                .cluster()
-                .map(id -> new CacheKey(id, query.scope(), stateCopy.version(), query.text()))
-                .map(key -> gateway.onIoThread(
-                        cache.get(key, stateCopy.views().now(), () -> compute(stateCopy, originalQuery))))
-                .orElseGet(() -> compute(stateCopy, originalQuery));
-    }
-
-    private CompletableFuture<CachedAnswer<SeatList>> compute(StateCopy stateCopy, SeatQuery originalQuery) {
+    private CachedAnswer<SeatList> compute(StateCopy stateCopy, SeatQuery originalQuery) {
         SeatQuery query = stateCopy.query();
         if (stateCopy.seats().size() <= INLINE_SEATS_MAX) {
-            return CompletableFuture.completedFuture(
-                    query.answer(stateCopy.seats(), stateCopy.views(), stateCopy.version()));
+            return query.answer(stateCopy.seats(), stateCopy.views(), stateCopy.version());
         }
         cooldowns.computeIfAbsent(originalQuery, this::startCooldown);
-        return gateway.runAsync(() -> query.answer(stateCopy.seats(), stateCopy.views(), stateCopy.version()));
+        return Blocking.compute(() -> query.answer(stateCopy.seats(), stateCopy.views(), stateCopy.version()));
     }
 
     private Cooldown startCooldown(SeatQuery originalQuery) {

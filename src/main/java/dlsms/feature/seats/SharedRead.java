@@ -7,9 +7,10 @@ import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.PlaceTable;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Slot;
+import dlsms.service.Basis;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +37,9 @@ final class SharedRead<T> {
         }
     }
 
-    private record Cached<T>(Slot valid, CompletableFuture<Result<T>> answer) {}
+    private record Cached<T>(Slot valid, CompletableFuture<Answer<T>> answer) {}
+
+    private record Answer<T>(T value, long index) {}
 
     /** @param compute gets the state and the current time; doesn't run on the main loop */
     SharedRead(Gateway gateway, BiFunction<StateCopy, Instant, T> compute) {
@@ -44,19 +47,32 @@ final class SharedRead<T> {
         this.compute = compute;
     }
 
-    synchronized CompletableFuture<Result<T>> get() {
+    /** @param basis receives the log index of the state that the answer was computed from */
+    T get(Basis basis) {
+        Answer<T> answer = Blocking.await(currentAnswer());
+        basis.recordRead(answer.index());
+        return answer.value();
+    }
+
+    private synchronized CompletableFuture<Answer<T>> currentAnswer() {
         Instant now = gateway.now();
         if (cached.filter(each -> each.valid().contains(now)).isEmpty()) {
-            CompletableFuture<Result<T>> answer = gateway.read(
-                            Call.bySystem("", CACHE_TTL).withLocalRead(0),
-                            state -> new StateCopy(
-                                    state.timetable(),
-                                    state.calendars(),
-                                    state.places().details(),
-                                    List.copyOf(state.rules().all())))
-                    .thenCompose(result -> gateway.runAsync(() -> result.map(copy -> compute.apply(copy, now))));
+            CompletableFuture<Answer<T>> answer = CompletableFuture.supplyAsync(() -> load(now), Blocking::start);
             cached = Optional.of(new Cached<>(new Slot(now, now.plus(CACHE_TTL)), answer));
         }
         return cached.orElseThrow().answer();
+    }
+
+    private Answer<T> load(Instant now) {
+        Call call = Call.bySystem("", CACHE_TTL).withLocalRead(0);
+        StateCopy copy = gateway.read(
+                call,
+                state -> new StateCopy(
+                        state.timetable(),
+                        state.calendars(),
+                        state.places().details(),
+                        List.copyOf(state.rules().all())));
+        return new Answer<>(
+                Blocking.compute(() -> compute.apply(copy, now)), call.basis().index());
     }
 }

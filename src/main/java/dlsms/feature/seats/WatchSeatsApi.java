@@ -37,24 +37,23 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
     }
 
     /** Attaches the subscription that delivers seat updates. */
-    synchronized WatchSeatsApi attach(SeatFeed.Watch subscription) {
+    synchronized void attach(SeatFeed.Watch subscription) {
         watch = Optional.of(subscription);
-        return resumeOrClose();
+        resumeOrClose();
     }
 
     /** Attaches the subscription that delivers the caller's notices. */
-    synchronized WatchSeatsApi attach(NoticeFeed.Subscription subscription) {
+    synchronized void attach(NoticeFeed.Subscription subscription) {
         noticeSubscription = Optional.of(subscription);
-        return resumeOrClose();
+        resumeOrClose();
     }
 
-    private WatchSeatsApi resumeOrClose() {
+    private void resumeOrClose() {
         if (isClosed) {
             closeSubscriptions();
         } else {
             onReady(); // a ready signal may have come before the subscription
         }
-        return this;
     }
 
     private synchronized void onReady() {

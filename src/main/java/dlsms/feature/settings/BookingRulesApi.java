@@ -9,8 +9,8 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Revisions;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.rules.eligibility.BookingRuleChecks;
+import dlsms.service.Call;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.BookingRules;
@@ -41,7 +41,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
 
     @Override
     public void listBookingRules(ListBookingRulesRequest request, StreamObserver<ListBookingRulesResponse> to) {
-        Replies.send(to, incoming -> settings.all(incoming.read()), BookingRulesApi::toListResponse);
+        Replies.send(to, incoming -> toListResponse(settings.all(incoming.read())));
     }
 
     private static ListBookingRulesResponse toListResponse(List<dlsms.core.model.BookingRules> all) {
@@ -58,45 +58,35 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
 
     @Override
     public void getBookingRules(GetBookingRulesRequest request, StreamObserver<BookingRules> to) {
-        Replies.send(
-                to,
-                incoming -> OpeningHoursProtos.parseOptionalDate("day", request.getDay())
-                        .then(day -> settings.readEffectiveRules(
-                                incoming.read(),
-                                new Scope(request.getBranch(), request.getArea(), request.getGroup()),
-                                day)),
-                BookingRulesApi::message);
+        Replies.send(to, incoming -> {
+            Optional<LocalDate> day = OpeningHoursProtos.parseOptionalDate("day", request.getDay());
+            var scope = new Scope(request.getBranch(), request.getArea(), request.getGroup());
+            return message(settings.readEffectiveRules(incoming.read(), scope, day));
+        });
     }
 
     @Override
     public void setBookingRules(BookingRules request, StreamObserver<BookingRules> to) {
-        Replies.send(
-                to,
-                incoming -> command(request)
-                        .then(set -> settings.set(
-                                incoming.callWithInputHash(request)
-                                        .withReason(request.getReason())
-                                        .withExpectedRevision(request.getExpectedRevision()),
-                                set)),
-                BookingRulesApi::message);
+        Replies.send(to, incoming -> {
+            Call call = incoming.callWithInputHash(request)
+                    .withReason(request.getReason())
+                    .withExpectedRevision(request.getExpectedRevision());
+            return message(settings.set(call, command(request)));
+        });
     }
 
     @Override
     public void tryBookingRules(TryBookingRulesRequest request, StreamObserver<BookingRulesTrial> to) {
-        List<BookingRules> all = Stream.concat(
-                        Stream.of(request.getBookingRules()), request.getMoreBookingRulesList().stream())
-                .toList();
-        Replies.send(
-                to,
-                incoming -> Result.mapAll(all, BookingRulesApi::command)
-                        .then(inputs -> settings.complete(
-                                incoming.read()
-                                        .withExpectedRevision(
-                                                request.getBookingRules().getExpectedRevision()),
-                                inputs))
-                        .thenCompose(result -> result.then(
-                                proposals -> trials.run(incoming.read(), proposals, request.getDayCount()))),
-                BookingRulesApi::message);
+        Replies.send(to, incoming -> {
+            List<LibraryCommand.SetBookingRules> inputs = Stream.concat(
+                            Stream.of(request.getBookingRules()), request.getMoreBookingRulesList().stream())
+                    .map(BookingRulesApi::command)
+                    .toList();
+            Call call = incoming.read()
+                    .withExpectedRevision(request.getBookingRules().getExpectedRevision());
+            List<LibraryCommand.SetBookingRules> proposals = settings.complete(call, inputs);
+            return message(trials.run(incoming.read(), proposals, request.getDayCount()));
+        });
     }
 
     private static BookingRulesTrial message(RuleTrials.Trial trial) {
@@ -128,7 +118,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         return BookingRules.getDescriptor().findFieldByName(rule.field());
     }
 
-    static Result<LibraryCommand.SetBookingRules> command(BookingRules message) {
+    static LibraryCommand.SetBookingRules command(BookingRules message) {
         var values = new TreeMap<BookingRule, Integer>();
         var texts = new TreeMap<BookingRule, String>();
         for (BookingRule rule : BookingRule.values()) {
@@ -140,30 +130,24 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 case NUMBER -> values.put(rule, (Integer) value);
                 case FLAG -> values.put(rule, (Boolean) value ? 1 : 0);
                 case TEXT -> texts.put(rule, (String) value);
-                case TIME_OF_DAY -> {
-                    switch (OpeningHoursProtos.parseTimeOfDay(rule.field(), (String) value)) {
-                        case Result.Ok<Integer> time -> values.put(rule, time.value());
-                        case Result.Failed<Integer> failed -> {
-                            return Result.failed(failed.failure());
-                        }
-                    }
-                }
+                case TIME_OF_DAY -> values.put(rule, OpeningHoursProtos.parseTimeOfDay(rule.field(), (String) value));
             }
         }
-        return parseDays(message)
-                .flatMap(days -> OpeningHoursProtos.parseWeekdays("weekdays", message.getWeekdaysList())
-                        .map(weekdays -> new LibraryCommand.SetBookingRules(
-                                new Scope(message.getBranch(), message.getArea(), message.getGroup()),
-                                values,
-                                new RuleTerms(texts, days, weekdays, message.getExplanation()))));
+        var terms = new RuleTerms(
+                texts,
+                parseDays(message),
+                OpeningHoursProtos.parseWeekdays("weekdays", message.getWeekdaysList()),
+                message.getExplanation());
+        return new LibraryCommand.SetBookingRules(
+                new Scope(message.getBranch(), message.getArea(), message.getGroup()), values, terms);
     }
 
-    private static Result<Optional<RuleTerms.Days>> parseDays(BookingRules message) {
+    private static Optional<RuleTerms.Days> parseDays(BookingRules message) {
         return message.getFirstDay().isEmpty() && message.getLastDay().isEmpty()
-                ? Result.ok(Optional.empty())
-                : Inputs.date("first_day", message.getFirstDay())
-                        .flatMap(first -> Inputs.date("last_day", message.getLastDay())
-                                .map(last -> Optional.of(new RuleTerms.Days(first, last))));
+                ? Optional.empty()
+                : Optional.of(new RuleTerms.Days(
+                        Inputs.date("first_day", message.getFirstDay()),
+                        Inputs.date("last_day", message.getLastDay())));
     }
 
     public static BookingRules message(dlsms.core.model.BookingRules rules) {

@@ -14,18 +14,17 @@ import dlsms.core.model.value.TextRule;
 import dlsms.net.gate.Network;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.LocalTimeResolver;
 import dlsms.service.PartialChanges;
-import dlsms.service.Result;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** Reads and sets the booking rules of the library, a branch or an area. Thread-safe. */
 public final class BookingSettings {
@@ -40,7 +39,7 @@ public final class BookingSettings {
     }
 
     /** Returns each place's explicitly configured booking rules. */
-    public CompletableFuture<Result<List<BookingRules>>> all(Call call) {
+    public List<BookingRules> all(Call call) {
         return gateway.read(call, state -> List.copyOf(state.rules().all()));
     }
 
@@ -50,40 +49,31 @@ public final class BookingSettings {
      * @param scope the place and user group; without a group, the caller's own group is used
      * @param day empty for today
      */
-    public CompletableFuture<Result<RuleBook.EffectiveRules>> readEffectiveRules(
-            Call call, Scope scope, Optional<LocalDate> day) {
-        return gateway.read(
-                        call,
-                        state -> state.places()
-                                .find(
-                                        scope.group().isEmpty()
-                                                ? scope.of(User.groupOf(
-                                                        state.user(call.actor().user())))
-                                                : scope)
-                                .map(place -> state.rules()
-                                        .resolve(
-                                                place,
-                                                day.orElseGet(
-                                                        () -> state.rules().effectiveDay(place, gateway.now())))))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+    public RuleBook.EffectiveRules readEffectiveRules(Call call, Scope scope, Optional<LocalDate> day) {
+        return gateway.read(call, state -> {
+            Scope withGroup = scope.group().isEmpty()
+                    ? scope.of(User.groupOf(state.user(call.actor().user())))
+                    : scope;
+            Scope place =
+                    state.places().find(withGroup).orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
+            return state.rules()
+                    .resolve(place, day.orElseGet(() -> state.rules().effectiveDay(place, gateway.now())));
+        });
     }
 
     /** Sets rules of a place. It keeps its other rules, unless the caller has seen them. */
-    public CompletableFuture<Result<BookingRules>> set(Call call, LibraryCommand.SetBookingRules input) {
-        return validate(input)
-                .then(command -> PartialChanges.apply(
-                        gateway,
-                        call,
-                        BookingRules.class,
-                        state -> Inputs.check(checkZone(state, command))
-                                .map(valid -> call.hasSeenSettings() ? command : withStoredRules(state, command))));
+    public BookingRules set(Call call, LibraryCommand.SetBookingRules input) {
+        LibraryCommand.SetBookingRules command = validate(input);
+        return PartialChanges.apply(gateway, call, BookingRules.class, state -> {
+            Inputs.check(checkZone(state, command));
+            return call.hasSeenSettings() ? command : withStoredRules(state, command);
+        });
     }
 
     /** Returns the commands that {@link #set} would propose for each of the inputs. */
-    CompletableFuture<Result<List<LibraryCommand.SetBookingRules>>> complete(
-            Call call, List<LibraryCommand.SetBookingRules> inputs) {
+    List<LibraryCommand.SetBookingRules> complete(Call call, List<LibraryCommand.SetBookingRules> inputs) {
         return call.hasSeenSettings()
-                ? CompletableFuture.completedFuture(Result.ok(inputs))
+                ? inputs
                 : gateway.read(
                         call,
                         state -> inputs.stream()
@@ -125,38 +115,37 @@ public final class BookingSettings {
     }
 
     /** Validates the command and returns it with its strings normalized. */
-    public static Result<LibraryCommand.SetBookingRules> validate(LibraryCommand.SetBookingRules input) {
+    public static LibraryCommand.SetBookingRules validate(LibraryCommand.SetBookingRules input) {
         RuleTerms terms = input.terms();
+        Inputs.check(
+                Inputs.place(input.scope()),
+                validateRanges(input.values()),
+                Inputs.text(TextRule.EXPLANATION, terms.explanation()),
+                terms.days()
+                        .filter(days -> days.last().isBefore(days.first()))
+                        .map(days -> Inputs.invalid("last_day", "last_day must not lie before first_day")));
         var texts = new TreeMap<BookingRule, String>();
-        return Inputs.check(
-                        Inputs.place(input.scope()),
-                        validateRanges(input.values()),
-                        Inputs.text(TextRule.EXPLANATION, terms.explanation()),
-                        terms.days()
-                                .filter(days -> days.last().isBefore(days.first()))
-                                .map(days -> Inputs.invalid("last_day", "last_day must not lie before first_day")))
-                .flatMap(valid -> Result.mapAll(
-                        List.copyOf(terms.texts().keySet()),
-                        rule -> normalize(rule, terms.texts().get(rule))
-                                .map(text -> texts.computeIfAbsent(rule, any -> text))))
-                .map(all -> new LibraryCommand.SetBookingRules(
-                        input.scope(),
-                        input.values(),
-                        new RuleTerms(
-                                texts,
-                                terms.days(),
-                                terms.weekdays(),
-                                terms.explanation().strip())));
+        terms.texts().forEach((rule, text) -> texts.put(rule, normalize(rule, text)));
+        return new LibraryCommand.SetBookingRules(
+                input.scope(),
+                input.values(),
+                new RuleTerms(
+                        texts,
+                        terms.days(),
+                        terms.weekdays(),
+                        terms.explanation().strip()));
     }
 
-    private static Result<String> normalize(BookingRule rule, String input) {
+    private static String normalize(BookingRule rule, String input) {
         RuleTextFormat format = rule.textFormat().orElseThrow();
         String limitText = format.isList() ? ", with at most " + RuleTextFormat.ITEMS_MAX + " items" : "";
-        return format.clean(input)
-                .map(text -> Inputs.check(format == RuleTextFormat.NETWORKS ? validateNetworks(text) : Optional.empty())
-                        .map(valid -> text))
-                .orElseGet(() -> Result.failed(Inputs.invalid(
-                        rule.field(), rule.field() + " must be " + format.expectedFormat() + limitText)));
+        String text = format.clean(input)
+                .orElseThrow(() -> Inputs.badValue(
+                        rule.field(), rule.field() + " must be " + format.expectedFormat() + limitText));
+        if (format == RuleTextFormat.NETWORKS) {
+            Inputs.check(validateNetworks(text));
+        }
+        return text;
     }
 
     private static Optional<Failure> validateNetworks(String list) {

@@ -15,18 +15,16 @@ import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.administration.DisplacedRequests;
 import dlsms.core.rules.context.Decision;
 import dlsms.service.Call;
-import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.RecipientCounter;
 import dlsms.service.Recipients;
 import dlsms.service.ReservationChange;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The result of a dry run of a change by staff.
@@ -65,21 +63,17 @@ public record ChangePreview(
      * Previews a command by evaluating it on the current state, which is not changed. Fails if the command would be
      * refused.
      */
-    public static CompletableFuture<Result<ChangePreview>> of(Gateway gateway, Call call, LibraryCommand command) {
+    public static ChangePreview of(Gateway gateway, Call call, LibraryCommand command) {
         var rules = new LibraryRules(gateway.machine().policy());
-        return Inputs.check(gateway.checkLevel(command.requiredLevel()))
-                .then(valid -> gateway.read(call, state -> {
-                    Instant now = gateway.now();
-                    return eventsOf(rules.decide(state, call.actor(), now, command))
-                            .map(events -> of(state, call.actor(), now, events));
-                }))
-                .thenApply(result -> result.flatMap(preview -> preview));
-    }
-
-    private static Result<List<LibraryEvent>> eventsOf(Decision decision) {
-        return decision.outcome() instanceof Outcome.Rejected rejection
-                ? Result.failed(new Failure.Rejected(rejection))
-                : Result.ok(decision.events());
+        Inputs.check(gateway.checkLevel(command.requiredLevel()));
+        return gateway.read(call, state -> {
+            Instant now = gateway.now();
+            Decision decision = rules.decide(state, call.actor(), now, command);
+            if (decision.outcome() instanceof Outcome.Rejected rejection) {
+                throw new FailureException(rejection);
+            }
+            return of(state, call.actor(), now, decision.events());
+        });
     }
 
     private static ChangePreview of(LibraryState state, Actor actor, Instant now, List<LibraryEvent> events) {

@@ -12,11 +12,12 @@ import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.state.LibraryState;
 import dlsms.integration.sheet.calendar.HolidayFile;
 import dlsms.integration.sheet.text.TextFile;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.util.List;
@@ -26,7 +27,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -82,11 +82,11 @@ public final class Holidays {
     }
 
     /** Returns the possible holidays in a calendar file, without changing anything. */
-    public CompletableFuture<Result<HolidayList>> find(Call call, Scope scope, CalendarUpload calendar) {
-        return Inputs.check(Inputs.place(scope))
-                .then(valid -> gateway.read(call, state -> placeCalendar(state, scope))
-                        .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN))
-                                .then(place -> gateway.runAsync(() -> readSerially(call, place, calendar)))));
+    public HolidayList find(Call call, Scope scope, CalendarUpload calendar) {
+        Inputs.check(Inputs.place(scope));
+        PlaceCalendar place = gateway.read(call, state -> placeCalendar(state, scope))
+                .orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
+        return readSerially(call, place, calendar);
     }
 
     /** @param explicitlyOpenDays the special days for which staff have set opening hours */
@@ -127,18 +127,19 @@ public final class Holidays {
     }
 
     /** Parses a calendar file, unless the call was cancelled while waiting. Synchronized to limit memory use. */
-    private synchronized Result<HolidayList> readSerially(Call call, PlaceCalendar place, CalendarUpload calendar) {
-        return call.isCancelled().getAsBoolean()
-                ? Result.failed(new Failure.Busy("importsMax"))
-                : read(place, calendar);
+    private synchronized HolidayList readSerially(Call call, PlaceCalendar place, CalendarUpload calendar) {
+        if (call.isCancelled().getAsBoolean()) {
+            throw new FailureException(new Failure.Busy("importsMax"));
+        }
+        return Blocking.compute(() -> read(place, calendar));
     }
 
-    private Result<HolidayList> read(PlaceCalendar place, CalendarUpload calendar) {
+    private HolidayList read(PlaceCalendar place, CalendarUpload calendar) {
         Optional<Charset> encoding;
         try {
             encoding = TextFile.charsetNamed(calendar.encoding());
-        } catch (IllegalArgumentException e) {
-            return invalid("encoding", "nobody knows the encoding " + calendar.encoding());
+        } catch (IllegalArgumentException _) {
+            throw Inputs.badValue("encoding", "nobody knows the encoding " + calendar.encoding());
         }
         LocalDate today = place.calendar().day(gateway.now());
         var window = new HolidayFile.Window(
@@ -148,21 +149,19 @@ public final class Holidays {
                 place.branchNames(),
                 place.otherNames());
         return switch (HolidayFile.read(calendar.file(), encoding, window)) {
-            case HolidayFile.WrongEncoding(String problem) -> invalid("encoding", problem);
-            case HolidayFile.Unreadable(String problem) -> invalid("file", problem);
-            case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) ->
-                days.isEmpty()
-                        ? invalid("file", "the calendar has no event that lasts whole days from today on")
-                        : Result.ok(new HolidayList(
-                                days.stream()
-                                        .map(day -> Day.of(day, place.explicitlyOpenDays()))
-                                        .toList(),
-                                leftOut));
+            case HolidayFile.WrongEncoding(String problem) -> throw Inputs.badValue("encoding", problem);
+            case HolidayFile.Unreadable(String problem) -> throw Inputs.badValue("file", problem);
+            case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) -> {
+                if (days.isEmpty()) {
+                    throw Inputs.badValue("file", "the calendar has no event that lasts whole days from today on");
+                }
+                yield new HolidayList(
+                        days.stream()
+                                .map(day -> Day.of(day, place.explicitlyOpenDays()))
+                                .toList(),
+                        leftOut);
+            }
         };
-    }
-
-    private static <T> Result<T> invalid(String field, String text) {
-        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, text));
     }
 
     /**
@@ -172,22 +171,19 @@ public final class Holidays {
      * @param cancelReservations whether to cancel reservations on these days; otherwise any such reservation causes a
      *     refusal
      */
-    public CompletableFuture<Result<OpeningHours>> close(
+    public OpeningHours close(
             Call call,
             Scope scope,
             CalendarUpload calendar,
             SortedSet<LocalDate> dates,
             HoursChoices choices,
             boolean cancelReservations) {
-        return find(call, scope, calendar)
-                .thenCompose(result -> result.flatMap(found -> selectDays(found, dates))
-                        .then(days -> settings.setSpecialDays(
-                                call,
-                                new SpecialDays(scope, days, new TreeSet<>()).toCommand(cancelReservations),
-                                choices)));
+        SortedMap<LocalDate, SpecialDay> days = selectDays(find(call, scope, calendar), dates);
+        return settings.setSpecialDays(
+                call, new SpecialDays(scope, days, new TreeSet<>()).toCommand(cancelReservations), choices);
     }
 
-    private static Result<SortedMap<LocalDate, SpecialDay>> selectDays(HolidayList found, SortedSet<LocalDate> dates) {
+    private static SortedMap<LocalDate, SpecialDay> selectDays(HolidayList found, SortedSet<LocalDate> dates) {
         SortedMap<LocalDate, SpecialDay> selectedDays = new TreeMap<>();
         found.days().stream()
                 .filter(day -> dates.isEmpty() ? day.isClosedByDefault() : dates.contains(day.date()))
@@ -195,10 +191,12 @@ public final class Holidays {
         Optional<LocalDate> unknownDate =
                 dates.stream().filter(date -> !selectedDays.containsKey(date)).findFirst();
         if (unknownDate.isPresent()) {
-            return invalid("dates", "the calendar has no event on " + unknownDate.get());
+            throw Inputs.badValue("dates", "the calendar has no event on " + unknownDate.get());
         }
-        return found.days().stream().noneMatch(day -> dates.contains(day.date()) || day.isLikelyHoliday())
-                ? invalid("dates", "no event of the calendar looks like a holiday: say on which dates it is closed")
-                : Result.ok(selectedDays);
+        if (found.days().stream().noneMatch(day -> dates.contains(day.date()) || day.isLikelyHoliday())) {
+            throw Inputs.badValue(
+                    "dates", "no event of the calendar looks like a holiday: say on which dates it is closed");
+        }
+        return selectedDays;
     }
 }

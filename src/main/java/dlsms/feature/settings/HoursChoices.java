@@ -9,7 +9,6 @@ import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.rules.settings.HoursChange;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,18 +39,18 @@ public record HoursChoices(
     }
 
     /** Resolves the places, each of which must lie inside the changed one and have hours of its own. */
-    Result<HoursChoices> resolve(LibraryState state, Scope changed) {
+    HoursChoices resolve(LibraryState state, Scope changed) {
         List<Scope> within = state.calendars().placesWithin(changed);
         var resolved = new TreeMap<Scope, Choice>();
         for (Map.Entry<Scope, Choice> each : places.entrySet()) {
             Optional<Scope> place = state.places().find(each.getKey()).filter(within::contains);
             if (place.isEmpty()) {
-                return Result.failed(Inputs.invalid(
-                        "inner_places", "each place must lie inside the changed one, and have hours of its own"));
+                throw Inputs.badValue(
+                        "inner_places", "each place must lie inside the changed one, and have hours of its own");
             }
             resolved.put(place.get(), each.getValue());
         }
-        return Result.ok(new HoursChoices(keepsClosedDays, keptByDate, resolved));
+        return new HoursChoices(keepsClosedDays, keptByDate, resolved);
     }
 
     /** @param requested its place must be resolved */

@@ -5,24 +5,24 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.rules.settings.HoursChange;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import java.util.List;
 
 /** The command for a requested change of opening hours, with the closed days and smaller places that it reaches. */
 public record HoursPlan(LibraryCommand.SetOpeningHours command, List<ClosedDay> closedDays, List<InnerPlace> places) {
 
-    static Result<HoursPlan> of(LibraryState state, LibraryCommand.SetOpeningHours input, HoursChoices choices) {
-        return Result.mapAll(input.parts(), part -> resolve(state, part)).flatMap(parts -> {
-            LibraryCommand.SetOpeningHours requested = parts.getFirst().withFurther(parts.subList(1, parts.size()));
-            return choices.resolve(state, requested.scope())
-                    .map(resolved -> of(state.calendars(), requested, resolved));
-        });
+    static HoursPlan of(LibraryState state, LibraryCommand.SetOpeningHours input, HoursChoices choices) {
+        List<LibraryCommand.SetOpeningHours> parts =
+                input.parts().stream().map(part -> resolve(state, part)).toList();
+        LibraryCommand.SetOpeningHours requested = parts.getFirst().withFurther(parts.subList(1, parts.size()));
+        return of(state.calendars(), requested, choices.resolve(state, requested.scope()));
     }
 
-    private static Result<LibraryCommand.SetOpeningHours> resolve(
-            LibraryState state, LibraryCommand.SetOpeningHours part) {
-        return Result.of(state.places().find(part.scope()), Refusal.BRANCH_UNKNOWN)
-                .map(scope -> part.with(part.specialDays().at(scope), List.of()));
+    private static LibraryCommand.SetOpeningHours resolve(LibraryState state, LibraryCommand.SetOpeningHours part) {
+        return state.places()
+                .find(part.scope())
+                .map(scope -> part.with(part.specialDays().at(scope), List.of()))
+                .orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
     }
 
     private static HoursPlan of(Calendars before, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {

@@ -4,7 +4,6 @@ import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.Scope;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.wire.v1.ChangePreview;
 import dlsms.wire.v1.ImportHolidaysRequest;
 import dlsms.wire.v1.InnerPlaceHours;
@@ -49,15 +48,11 @@ final class HoursPlanProtos {
         return message.build();
     }
 
-    static Result<HoursChoices> parseChoices(SetSpecialDaysRequest request) {
-        return Result.mapAll(
-                        request.getClosedDaysList(),
-                        day -> Inputs.date("closed_days", day.getDate()).map(date -> Map.entry(date, day.getKept())))
-                .map(days -> new HoursChoices(
-                        request.getKeepClosedDays(),
-                        days.stream()
-                                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Boolean::logicalOr)),
-                        parsePlaces(request.getInnerPlacesList())));
+    static HoursChoices parseChoices(SetSpecialDaysRequest request) {
+        Map<LocalDate, Boolean> keptByDate = request.getClosedDaysList().stream()
+                .collect(Collectors.toMap(
+                        day -> Inputs.date("closed_days", day.getDate()), day -> day.getKept(), Boolean::logicalOr));
+        return new HoursChoices(request.getKeepClosedDays(), keptByDate, parsePlaces(request.getInnerPlacesList()));
     }
 
     static HoursChoices parseChoices(ImportHolidaysRequest request) {

@@ -7,6 +7,7 @@ import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PublicNotice;
 import dlsms.core.model.state.Revisions;
 import dlsms.integration.language.LanguageTags;
+import dlsms.service.Call;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.service.grpc.UpdateMasks;
@@ -39,23 +40,21 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
 
     @Override
     public void getLibrary(GetLibraryRequest request, StreamObserver<Library> to) {
-        Replies.send(
-                to,
-                incoming -> places.library(incoming.read()),
-                details -> library(details).toBuilder()
-                        .setRevision(Revisions.ofPlace(details))
-                        .build());
+        Replies.send(to, incoming -> {
+            PlaceDetails details = places.library(incoming.read());
+            return library(details).toBuilder()
+                    .setRevision(Revisions.ofPlace(details))
+                    .build();
+        });
     }
 
     @Override
     public void updateLibrary(UpdateLibraryRequest request, StreamObserver<Library> to) {
-        Replies.send(
-                to,
-                incoming -> UpdateMasks.apply(request)
-                        .then(changed -> places.changeLibrary(
-                                incoming.call("").withExpectedRevision(request.getExpectedRevision()),
-                                toChange(changed))),
-                LibraryApi::library);
+        Replies.send(to, incoming -> {
+            PlaceDetails.Change change = toChange(UpdateMasks.apply(request));
+            Call call = incoming.call("").withExpectedRevision(request.getExpectedRevision());
+            return library(places.changeLibrary(call, change));
+        });
     }
 
     private static PlaceDetails.Change toChange(UpdateLibraryRequest request) {
@@ -70,7 +69,7 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
 
     @Override
     public void listSeatFeatures(ListSeatFeaturesRequest request, StreamObserver<ListSeatFeaturesResponse> to) {
-        Replies.send(to, incoming -> places.library(incoming.read()), LibraryApi::toFeatureList);
+        Replies.send(to, incoming -> toFeatureList(places.library(incoming.read())));
     }
 
     @Override
@@ -80,48 +79,44 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
                 .forEach((tag, name) ->
                         translations.put(LanguageTags.normalize(tag).orElse(tag), name.strip()));
         var names = new OwnFeatures.Names(request.getName().strip(), translations);
-        Replies.send(
-                to,
-                incoming -> places.setSeatFeature(
-                        incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision()),
-                        request.getFeatureId(),
-                        names),
-                stored -> toProto(request.getFeatureId(), stored));
+        Replies.send(to, incoming -> {
+            Call call = incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision());
+            return toProto(request.getFeatureId(), places.setSeatFeature(call, request.getFeatureId(), names));
+        });
     }
 
     @Override
     public void deleteSeatFeature(DeleteSeatFeatureRequest request, StreamObserver<ListSeatFeaturesResponse> to) {
         Replies.send(
-                to,
-                incoming -> places.removeSeatFeature(incoming.call(""), request.getFeatureId()),
-                LibraryApi::toFeatureList);
+                to, incoming -> toFeatureList(places.removeSeatFeature(incoming.call(""), request.getFeatureId())));
     }
 
     @Override
     public void listPublicNotices(ListPublicNoticesRequest request, StreamObserver<ListPublicNoticesResponse> to) {
         Replies.send(
                 to,
-                incoming -> places.notices(incoming.read()),
-                notices -> ListPublicNoticesResponse.newBuilder()
-                        .addAllPublicNotices(publicNotices(notices))
+                incoming -> ListPublicNoticesResponse.newBuilder()
+                        .addAllPublicNotices(publicNotices(places.notices(incoming.read())))
                         .build());
     }
 
     @Override
     public void setPublicNotice(SetPublicNoticeRequest request, StreamObserver<dlsms.wire.v1.PublicNotice> to) {
         String text = request.getText().strip();
-        Replies.send(
-                to,
-                incoming -> text.isEmpty()
-                        ? places.removeNotice(incoming.call(""), request.getBranch())
-                        : Convert.instant("end_time", request.getEndTime())
-                                .then(end -> places.setNotice(
-                                        incoming.call(""), new PublicNotice(request.getBranch(), text, end))),
-                place -> PublicNotice.of(place)
-                        .map(LibraryApi::toProto)
-                        .orElseGet(() -> dlsms.wire.v1.PublicNotice.newBuilder()
-                                .setBranch(place.scope().branch())
-                                .build()));
+        Replies.send(to, incoming -> {
+            Call call = incoming.call("");
+            PlaceDetails place = text.isEmpty()
+                    ? places.removeNotice(call, request.getBranch())
+                    : places.setNotice(
+                            call,
+                            new PublicNotice(
+                                    request.getBranch(), text, Convert.instant("end_time", request.getEndTime())));
+            return PublicNotice.of(place)
+                    .map(LibraryApi::toProto)
+                    .orElseGet(() -> dlsms.wire.v1.PublicNotice.newBuilder()
+                            .setBranch(place.scope().branch())
+                            .build());
+        });
     }
 
     public static List<dlsms.wire.v1.PublicNotice> publicNotices(List<PublicNotice> notices) {

@@ -7,12 +7,12 @@ import dlsms.integration.language.LanguageTags;
 import dlsms.integration.language.LocalizedText;
 import dlsms.integration.language.TranslationValidator;
 import dlsms.integration.language.Translations;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
-import dlsms.threads.Threads;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,13 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads, validates and changes the library's own texts. Thread-safe. */
+/**
+ * Reads, validates and changes the library's own texts. A language has thousands of texts, and they use ICU, so they
+ * are processed with {@link Blocking#compute}. Thread-safe.
+ */
 public final class LibraryTexts {
 
     /** The maximum size of a language file, chosen so that its Base64 form fits into an ordinary HTTP request. */
@@ -50,55 +52,51 @@ public final class LibraryTexts {
     record LanguageState(String tag, String revision, Translations translations) {}
 
     /** Reads an existing language. */
-    CompletableFuture<Result<LanguageState>> read(Call call, String language) {
-        return readLanguageState(call, language)
-                .thenApply(result -> result.flatMap(
-                        languageState -> languageState.translations().names().containsKey(languageState.tag())
-                                ? Result.ok(languageState)
-                                : Result.failed(Inputs.invalid(
-                                        "language",
-                                        "there is no language " + languageState.tag() + "; upload a file to add it"))));
+    LanguageState read(Call call, String language) {
+        LanguageState languageState = readLanguageState(call, language);
+        if (!Blocking.compute(languageState.translations()::names).containsKey(languageState.tag())) {
+            throw Inputs.badValue(
+                    "language", "there is no language " + languageState.tag() + "; upload a file to add it");
+        }
+        return languageState;
     }
 
     /** Overrides single texts. An empty text restores the default. */
-    CompletableFuture<Result<LibraryCommand.SetTexts>> update(Call call, String language, Map<String, String> entries) {
-        return Inputs.check(checkUnknownKeys(entries.keySet()))
-                .then(valid -> read(call, language))
-                .thenCompose(result -> result.flatMap(languageState -> buildUpdateCommand(languageState, entries))
-                        .then(command -> propose(call, command)))
-                .thenApply(LibraryTexts::refuseIfTooLarge);
+    LibraryCommand.SetTexts update(Call call, String language, Map<String, String> entries) {
+        Inputs.check(Blocking.compute(() -> checkUnknownKeys(entries.keySet())));
+        LanguageState languageState = read(call, language);
+        LibraryCommand.SetTexts command = Blocking.compute(() -> buildUpdateCommand(languageState, entries));
+        try {
+            return propose(call, command);
+        } catch (FailureException e) {
+            // A command that is too large for the log is invalid input, because no retry could succeed.
+            if (e.failure() instanceof Failure.Busy(String limit, var _) && limit.equals("commandBytesMax")) {
+                throw Inputs.badValue("texts", "the change is too large (commandBytesMax); send it in parts");
+            }
+            throw e;
+        }
     }
 
     /** Replaces the library's texts in a language with those in a file. */
-    CompletableFuture<Result<LibraryCommand.SetTexts>> replace(Call call, String language, byte[] file) {
-        return readLanguageState(call, language)
-                .thenCompose(result -> result.flatMap(languageState ->
-                                parse(file).flatMap(texts -> buildReplaceCommand(languageState, texts)))
-                        .then(command -> propose(call, command)));
+    LibraryCommand.SetTexts replace(Call call, String language, byte[] file) {
+        LanguageState languageState = readLanguageState(call, language);
+        return propose(call, Blocking.compute(() -> buildReplaceCommand(languageState, parse(file))));
     }
 
-    CompletableFuture<Result<LibraryCommand.SetTexts>> delete(Call call, String language) {
-        return parseTag(language).then(tag -> propose(call, new LibraryCommand.SetTexts(tag, new TreeMap<>(), true)));
+    LibraryCommand.SetTexts delete(Call call, String language) {
+        return propose(call, new LibraryCommand.SetTexts(parseTag(language), new TreeMap<>(), true));
     }
 
-    /**
-     * Returns the current texts once this node is up to date. Completes off the I/O thread, because a language has
-     * thousands of texts.
-     */
-    private CompletableFuture<Result<LanguageState>> readLanguageState(Call call, String language) {
-        return parseTag(language)
-                .then(tag -> gateway.read(call, state -> Revisions.ofTexts(state, tag))
-                        .thenApplyAsync(
-                                result -> result.map(
-                                        revision -> new LanguageState(tag, revision, gateway.translations())),
-                                Threads.threadPerTaskExecutor("texts")));
+    /** Returns the current texts once this node is up to date. */
+    private LanguageState readLanguageState(Call call, String language) {
+        String tag = parseTag(language);
+        String revision = gateway.read(call, state -> Revisions.ofTexts(state, tag));
+        return new LanguageState(tag, revision, Blocking.compute(gateway::translations));
     }
 
-    private static Result<String> parseTag(String input) {
+    private static String parseTag(String input) {
         return LanguageTags.normalize(input)
-                .map(Result::ok)
-                .orElseGet(() ->
-                        Result.failed(Inputs.invalid("language", "language " + LanguageTags.INVALID_TAG_MESSAGE)));
+                .orElseThrow(() -> Inputs.badValue("language", "language " + LanguageTags.INVALID_TAG_MESSAGE));
     }
 
     private static Optional<Failure> checkUnknownKeys(Set<String> keys) {
@@ -112,15 +110,7 @@ public final class LibraryTexts {
                 "more than " + UNKNOWN_KEYS_MAX + " keys are not texts of this release (unknownTextKeysMax)");
     }
 
-    /** Reports a command that is too large for the log as invalid input, because no retry could succeed. */
-    private static Result<LibraryCommand.SetTexts> refuseIfTooLarge(Result<LibraryCommand.SetTexts> result) {
-        return result instanceof Result.Failed<LibraryCommand.SetTexts>(Failure.Busy(String limit, var _), var _)
-                        && limit.equals("commandBytesMax")
-                ? Result.failed(Inputs.invalid("texts", "the change is too large (commandBytesMax); send it in parts"))
-                : result;
-    }
-
-    private static Result<LibraryCommand.SetTexts> buildUpdateCommand(
+    private static LibraryCommand.SetTexts buildUpdateCommand(
             LanguageState languageState, Map<String, String> entries) {
         var updatedTexts = new TreeMap<>(languageState.translations().customFile(languageState.tag()));
         Map<String, LocalizedText> changedTexts = groupNonEmptyTexts(entries);
@@ -136,23 +126,23 @@ public final class LibraryTexts {
                 languageState.translations().validateDescription(languageState.tag(), updatedTexts).stream(),
                 changedTexts.values().stream()
                         .flatMap(text -> TranslationValidator.validate(languageState.tag(), text).stream()));
-        return requireNoProblems(
-                "texts", problems.toList(), new LibraryCommand.SetTexts(languageState.tag(), command, false));
+        requireNoProblems("texts", problems.toList());
+        return new LibraryCommand.SetTexts(languageState.tag(), command, false);
     }
 
-    private static Result<Map<String, LocalizedText>> parse(byte[] file) {
+    private static Map<String, LocalizedText> parse(byte[] file) {
         if (file.length > FILE_BYTES_MAX) {
-            return Result.failed(Inputs.invalid(
-                    "content", "the file has more than " + FILE_BYTES_MAX + " bytes (languageFileBytesMax)"));
+            throw Inputs.badValue(
+                    "content", "the file has more than " + FILE_BYTES_MAX + " bytes (languageFileBytesMax)");
         }
         try {
             Map<String, LocalizedText> texts = groupNonEmptyTexts(LanguageFiles.parse(file));
-            return Collections.disjoint(texts.keySet(), Translations.english().keySet())
-                    ? Result.failed(
-                            Inputs.invalid("content", "the file has no known text; start from a downloaded file"))
-                    : Result.ok(texts);
+            if (Collections.disjoint(texts.keySet(), Translations.english().keySet())) {
+                throw Inputs.badValue("content", "the file has no known text; start from a downloaded file");
+            }
+            return texts;
         } catch (ParseException e) {
-            return Result.failed(Inputs.invalid("content", e.getMessage()));
+            throw Inputs.badValue("content", e.getMessage());
         }
     }
 
@@ -166,7 +156,7 @@ public final class LibraryTexts {
      * Builds a command that stores only the texts that differ from the defaults. The remaining texts keep following the
      * defaults, which a later release may improve.
      */
-    private static Result<LibraryCommand.SetTexts> buildReplaceCommand(
+    private static LibraryCommand.SetTexts buildReplaceCommand(
             LanguageState languageState, Map<String, LocalizedText> file) {
         Map<String, LocalizedText> defaults =
                 languageState.translations().defaults(languageState.tag()).texts();
@@ -181,24 +171,22 @@ public final class LibraryTexts {
                 }
             }
         });
-        return requireNoProblems("content", problems, new LibraryCommand.SetTexts(languageState.tag(), entries, true));
+        requireNoProblems("content", problems);
+        return new LibraryCommand.SetTexts(languageState.tag(), entries, true);
     }
 
-    private static Result<LibraryCommand.SetTexts> requireNoProblems(
-            String field, List<String> problems, LibraryCommand.SetTexts command) {
+    private static void requireNoProblems(String field, List<String> problems) {
         if (problems.isEmpty()) {
-            return Result.ok(command);
+            return;
         }
         int omittedCount = problems.size() - PROBLEMS_SHOWN_MAX;
         String summary = problems.stream().limit(PROBLEMS_SHOWN_MAX).collect(Collectors.joining(". "));
-        return Result.failed(
-                Inputs.invalid(field, omittedCount > 0 ? summary + ". Further problems: " + omittedCount : summary));
+        throw Inputs.badValue(field, omittedCount > 0 ? summary + ". Further problems: " + omittedCount : summary);
     }
 
-    private CompletableFuture<Result<LibraryCommand.SetTexts>> propose(Call call, LibraryCommand.SetTexts command) {
-        return gateway.propose(call, command, answer -> {
-            LOG.info("event=texts-changed language={} replaced={}", command.language(), command.replace());
-            return command;
-        });
+    private LibraryCommand.SetTexts propose(Call call, LibraryCommand.SetTexts command) {
+        gateway.propose(call, command);
+        LOG.info("event=texts-changed language={} replaced={}", command.language(), command.replace());
+        return command;
     }
 }

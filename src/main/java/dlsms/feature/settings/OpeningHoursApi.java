@@ -6,8 +6,8 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.Revisions;
 import dlsms.core.model.value.MessageChannel;
+import dlsms.service.Call;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.ChangePreview;
@@ -28,6 +28,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /** Implements the gRPC service dlsms.v1.OpeningHoursService. */
@@ -46,31 +47,27 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
 
     @Override
     public void listOpeningHours(ListOpeningHoursRequest request, StreamObserver<ListOpeningHoursResponse> to) {
-        Replies.send(
-                to,
-                incoming -> settings.all(incoming.read()),
-                all -> ListOpeningHoursResponse.newBuilder()
-                        .setRevision(Revisions.ofHours(all))
-                        .addAllOpeningHours(
-                                all.stream().map(OpeningHoursProtos::toProto).toList())
-                        .build());
+        Replies.send(to, incoming -> {
+            List<dlsms.core.model.OpeningHours> all = settings.all(incoming.read());
+            return ListOpeningHoursResponse.newBuilder()
+                    .setRevision(Revisions.ofHours(all))
+                    .addAllOpeningHours(
+                            all.stream().map(OpeningHoursProtos::toProto).toList())
+                    .build();
+        });
     }
 
     @Override
     public void listOpenDays(ListOpenDaysRequest request, StreamObserver<ListOpenDaysResponse> to) {
         int dayCount = request.getDayCount() == 0 ? DAYS_DEFAULT : request.getDayCount();
-        Replies.send(
-                to,
-                incoming -> dayCount < 1 || dayCount > DAYS_MAX
-                        ? OpeningHoursProtos.completed(Convert.badValue("day_count", "day_count is 1 to " + DAYS_MAX))
-                        : settings.readEffectiveHours(incoming.read(), request.getBranch(), request.getArea())
-                                .thenApply(result -> result.flatMap(place -> firstDay(request.getFromDate(), place)
-                                        .map(first -> days(place.calendar(), first, dayCount)))),
-                response -> response);
-    }
-
-    private static Result<LocalDate> firstDay(String date, OpeningSettings.EffectiveHours place) {
-        return date.isEmpty() ? Result.ok(place.today()) : Inputs.date("from_date", date);
+        Replies.send(to, incoming -> {
+            Inputs.check(Inputs.between("day_count", dayCount, 1, DAYS_MAX));
+            OpeningSettings.EffectiveHours place =
+                    settings.readEffectiveHours(incoming.read(), request.getBranch(), request.getArea());
+            LocalDate first = OpeningHoursProtos.parseOptionalDate("from_date", request.getFromDate())
+                    .orElse(place.today());
+            return days(place.calendar(), first, dayCount);
+        });
     }
 
     public static ListOpenDaysResponse days(Calendar calendar, LocalDate first, int count) {
@@ -105,19 +102,17 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
     @Override
     public void setOpeningHours(OpeningHours request, StreamObserver<OpeningHours> to) {
         var scope = new Scope(request.getBranch(), request.getArea());
-        Replies.send(
-                to,
-                incoming -> OpeningHoursProtos.parseWeek(request)
-                        .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
-                                .then(specialDays -> settings.set(
-                                        incoming.callWithInputHash(request)
-                                                .withReason(request.getReason())
-                                                .withExpectedRevision(request.getExpectedRevision()),
-                                        scope,
-                                        new OpeningSettings.RegularHoursInput(zoneOf(request), week),
-                                        specialDays,
-                                        request.getCancelReservations()))),
-                OpeningHoursProtos::toProto);
+        Replies.send(to, incoming -> {
+            Call call = incoming.callWithInputHash(request)
+                    .withReason(request.getReason())
+                    .withExpectedRevision(request.getExpectedRevision());
+            return OpeningHoursProtos.toProto(settings.set(
+                    call,
+                    scope,
+                    parseRegularHours(request),
+                    OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList()),
+                    request.getCancelReservations()));
+        });
     }
 
     @Override
@@ -125,29 +120,29 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.sendSized(
                 to,
-                incoming -> OpeningHoursProtos.parseWeek(request)
-                        .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
-                                .then(specialDays -> settings.preview(
-                                        incoming.read().withExpectedRevision(request.getExpectedRevision()),
-                                        scope,
-                                        new OpeningSettings.RegularHoursInput(zoneOf(request), week),
-                                        specialDays))),
+                incoming -> settings.preview(
+                        incoming.read().withExpectedRevision(request.getExpectedRevision()),
+                        scope,
+                        parseRegularHours(request),
+                        OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())),
                 preview -> preview.effects().reservations().size(),
                 preview -> HoursPlanProtos.toProto(preview, messageChannels));
     }
 
-    private static Optional<String> zoneOf(OpeningHours request) {
-        return request.hasTimeZone() ? Optional.of(request.getTimeZone()) : Optional.empty();
+    private static OpeningSettings.RegularHoursInput parseRegularHours(OpeningHours request) {
+        Optional<String> zone = request.hasTimeZone() ? Optional.of(request.getTimeZone()) : Optional.empty();
+        return new OpeningSettings.RegularHoursInput(zone, OpeningHoursProtos.parseWeek(request));
     }
 
     @Override
     public void previewSpecialDays(SetSpecialDaysRequest request, StreamObserver<ChangePreview> to) {
         Replies.sendSized(
                 to,
-                incoming -> OpeningHoursProtos.toCommand(
-                                request.toBuilder().setCancelReservations(true).build())
-                        .then(command -> HoursPlanProtos.parseChoices(request)
-                                .then(choices -> settings.previewSpecialDays(incoming.read(), command, choices))),
+                incoming -> settings.previewSpecialDays(
+                        incoming.read(),
+                        OpeningHoursProtos.toCommand(
+                                request.toBuilder().setCancelReservations(true).build()),
+                        HoursPlanProtos.parseChoices(request)),
                 preview -> preview.effects().reservations().size(),
                 preview -> HoursPlanProtos.toProto(preview, messageChannels));
     }
@@ -155,19 +150,17 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
     @Override
     public void importHolidays(ImportHolidaysRequest request, StreamObserver<OpeningHours> to) {
         var scope = new Scope(request.getBranch(), request.getArea());
-        Replies.send(
-                to,
-                incoming -> OpeningHoursProtos.parseDates("dates", request.getDatesList())
-                        .then(dates -> settings.holidays()
-                                .close(
-                                        incoming.callWithInputHash(request),
-                                        scope,
-                                        new Holidays.CalendarUpload(
-                                                request.getFile().toByteArray(), request.getEncoding()),
-                                        dates,
-                                        HoursPlanProtos.parseChoices(request),
-                                        request.getCancelReservations())),
-                OpeningHoursProtos::toProto);
+        Replies.send(to, incoming -> {
+            SortedSet<LocalDate> dates = OpeningHoursProtos.parseDates("dates", request.getDatesList());
+            return OpeningHoursProtos.toProto(settings.holidays()
+                    .close(
+                            incoming.callWithInputHash(request),
+                            scope,
+                            new Holidays.CalendarUpload(request.getFile().toByteArray(), request.getEncoding()),
+                            dates,
+                            HoursPlanProtos.parseChoices(request),
+                            request.getCancelReservations()));
+        });
     }
 
     @Override
@@ -175,25 +168,19 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> settings.holidays()
+                incoming -> OpeningHoursProtos.toProto(settings.holidays()
                         .find(
                                 incoming.read(),
                                 scope,
-                                new Holidays.CalendarUpload(request.getFile().toByteArray(), request.getEncoding())),
-                OpeningHoursProtos::toProto);
+                                new Holidays.CalendarUpload(request.getFile().toByteArray(), request.getEncoding()))));
     }
 
     @Override
     public void setSpecialDays(SetSpecialDaysRequest request, StreamObserver<OpeningHours> to) {
-        Replies.send(
-                to,
-                incoming -> OpeningHoursProtos.toCommand(request)
-                        .then(command -> HoursPlanProtos.parseChoices(request)
-                                .then(choices -> settings.setSpecialDays(
-                                        incoming.callWithInputHash(request)
-                                                .withExpectedRevision(request.getExpectedRevision()),
-                                        command,
-                                        choices))),
-                OpeningHoursProtos::toProto);
+        Replies.send(to, incoming -> {
+            Call call = incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision());
+            return OpeningHoursProtos.toProto(settings.setSpecialDays(
+                    call, OpeningHoursProtos.toCommand(request), HoursPlanProtos.parseChoices(request)));
+        });
     }
 }

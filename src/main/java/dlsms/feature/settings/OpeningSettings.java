@@ -13,11 +13,11 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.TextRule;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.LocalTimeResolver;
 import dlsms.service.PartialChanges;
-import dlsms.service.Result;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.Collection;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +48,7 @@ public final class OpeningSettings {
     }
 
     /** Returns each place's explicitly configured opening hours. */
-    public CompletableFuture<Result<List<OpeningHours>>> all(Call call) {
+    public List<OpeningHours> all(Call call) {
         return gateway.read(call, state -> List.copyOf(state.calendars().all()));
     }
 
@@ -61,14 +60,14 @@ public final class OpeningSettings {
      *
      * @param area empty for the whole branch
      */
-    public CompletableFuture<Result<EffectiveHours>> readEffectiveHours(Call call, String branch, String area) {
+    public EffectiveHours readEffectiveHours(Call call, String branch, String area) {
         return gateway.read(
                         call,
                         state -> state.places()
                                 .find(new Scope(branch, area))
                                 .map(state.calendars()::at)
                                 .map(calendar -> new EffectiveHours(calendar, calendar.day(gateway.now()))))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+                .orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
     }
 
     /**
@@ -83,28 +82,30 @@ public final class OpeningSettings {
      * @param cancelReservations whether to shorten or cancel the reservations that can't move; otherwise any
      *     such reservation causes a refusal
      */
-    public CompletableFuture<Result<OpeningHours>> set(
+    public OpeningHours set(
             Call call,
             Scope scope,
             RegularHoursInput regularHours,
             SortedMap<LocalDate, SpecialDay> specialDays,
             boolean cancelReservations) {
-        return commandBuilder(call, scope, regularHours, specialDays, cancelReservations)
-                .then(builder -> PartialChanges.apply(gateway, call, OpeningHours.class, builder));
+        return PartialChanges.apply(
+                gateway,
+                call,
+                OpeningHours.class,
+                commandBuilder(call, scope, regularHours, specialDays, cancelReservations));
     }
 
     /** What a change would do to opening hours, and to reservations if {@code cancelReservations} is true. */
     public record Preview(HoursPlan plan, ChangePreview effects) {}
 
     /** Previews {@link #set}. */
-    public CompletableFuture<Result<Preview>> preview(
+    public Preview preview(
             Call call, Scope scope, RegularHoursInput regularHours, SortedMap<LocalDate, SpecialDay> specialDays) {
-        return commandBuilder(call, scope, regularHours, specialDays, true)
-                .then(builder -> preview(call, builder, HoursChoices.NONE));
+        return preview(call, commandBuilder(call, scope, regularHours, specialDays, true), HoursChoices.NONE);
     }
 
     /** Returns a function that completes the input with the stored zone and week. */
-    private Result<Function<LibraryState, Result<LibraryCommand.SetOpeningHours>>> commandBuilder(
+    private Function<LibraryState, LibraryCommand.SetOpeningHours> commandBuilder(
             Call call,
             Scope scope,
             RegularHoursInput input,
@@ -112,25 +113,23 @@ public final class OpeningSettings {
             boolean cancelReservations) {
         Optional<ZoneOffsets> table = input.zone().flatMap(zone -> TimeZones.offsetTable(zone, gateway.now()));
         boolean keepsWeek = input.week().isEmpty() && !call.hasSeenSettings();
-        return Inputs.check(
-                        validateZone(input.zone().orElse(""), table),
-                        validateSpanCount("week", input.week().values()))
-                .map(valid -> state -> {
-                    Optional<OpeningHours> stored = state.places().find(scope).flatMap(state.calendars()::get);
-                    var regular = new LibraryCommand.UsualHours(
-                            input.zone().isPresent() ? table : stored.flatMap(OpeningHours::zone),
-                            keepsWeek && stored.isPresent()
-                                    ? stored.get().hours().week()
-                                    : input.week());
-                    return check(
-                            state,
-                            new LibraryCommand.SetOpeningHours(
-                                    scope,
-                                    keepsWeek && input.zone().isEmpty() ? Optional.empty() : Optional.of(regular),
-                                    specialDays,
-                                    new TreeSet<>(),
-                                    cancelReservations));
-                });
+        Inputs.check(
+                validateZone(input.zone().orElse(""), table),
+                validateSpanCount("week", input.week().values()));
+        return state -> {
+            Optional<OpeningHours> stored = state.places().find(scope).flatMap(state.calendars()::get);
+            var regular = new LibraryCommand.UsualHours(
+                    input.zone().isPresent() ? table : stored.flatMap(OpeningHours::zone),
+                    keepsWeek && stored.isPresent() ? stored.get().hours().week() : input.week());
+            return check(
+                    state,
+                    new LibraryCommand.SetOpeningHours(
+                            scope,
+                            keepsWeek && input.zone().isEmpty() ? Optional.empty() : Optional.of(regular),
+                            specialDays,
+                            new TreeSet<>(),
+                            cancelReservations));
+        };
     }
 
     private static Optional<Failure> validateZone(String zone, Optional<ZoneOffsets> found) {
@@ -144,48 +143,40 @@ public final class OpeningSettings {
      *
      * @param call must have an input hash, because a retry may result in another command
      */
-    public CompletableFuture<Result<OpeningHours>> setSpecialDays(
-            Call call, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {
+    public OpeningHours setSpecialDays(Call call, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {
         String reasons = requested.special().values().stream()
                 .map(SpecialDay::reason)
                 .filter(reason -> !reason.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
         Call withReason = call.withReason(TextRule.REASON.problem(reasons).isEmpty() ? reasons : "");
-        return gateway.read(
-                        call, state -> check(state, requested).flatMap(valid -> HoursPlan.of(state, valid, choices)))
-                .thenCompose(read -> read.flatMap(plan -> plan)
-                        .then(plan -> gateway.change(withReason, plan.command(), OpeningHours.class)));
+        HoursPlan plan = gateway.read(call, state -> HoursPlan.of(state, check(state, requested), choices));
+        return gateway.change(withReason, plan.command(), OpeningHours.class);
     }
 
     /** Previews {@link #setSpecialDays}. */
-    public CompletableFuture<Result<Preview>> previewSpecialDays(
-            Call call, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {
+    public Preview previewSpecialDays(Call call, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {
         return preview(call, state -> check(state, requested), choices);
     }
 
-    private CompletableFuture<Result<Preview>> preview(
-            Call call, Function<LibraryState, Result<LibraryCommand.SetOpeningHours>> builder, HoursChoices choices) {
-        return gateway.read(
-                        call, state -> builder.apply(state).flatMap(command -> HoursPlan.of(state, command, choices)))
-                .thenCompose(read -> read.flatMap(plan -> plan)
-                        .then(plan -> ChangePreview.of(gateway, call, plan.command())
-                                .thenApply(result -> result.map(effects -> new Preview(plan, effects)))));
+    private Preview preview(
+            Call call, Function<LibraryState, LibraryCommand.SetOpeningHours> builder, HoursChoices choices) {
+        HoursPlan plan = gateway.read(call, state -> HoursPlan.of(state, builder.apply(state), choices));
+        return new Preview(plan, ChangePreview.of(gateway, call, plan.command()));
     }
 
-    private static Result<LibraryCommand.SetOpeningHours> check(
-            LibraryState state, LibraryCommand.SetOpeningHours command) {
+    private static LibraryCommand.SetOpeningHours check(LibraryState state, LibraryCommand.SetOpeningHours command) {
         Collection<SpecialDay> specialDays = command.special().values();
-        return Inputs.check(
-                        Inputs.place(command.scope()),
-                        validateSpanCount(
-                                "special_days",
-                                specialDays.stream().map(SpecialDay::open).toList()),
-                        specialDays.stream()
-                                .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
-                                .findFirst(),
-                        checkZone(state, command))
-                .map(valid -> command);
+        Inputs.check(
+                Inputs.place(command.scope()),
+                validateSpanCount(
+                        "special_days",
+                        specialDays.stream().map(SpecialDay::open).toList()),
+                specialDays.stream()
+                        .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
+                        .findFirst(),
+                checkZone(state, command));
+        return command;
     }
 
     /** Refuses times of day that would have no time zone. Closing whole days needs none. */

@@ -13,18 +13,18 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.TextRule;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PartialChanges;
-import dlsms.service.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -39,10 +39,9 @@ public final class Places {
     }
 
     /** Returns the details of each place. Places that have only an id are omitted. */
-    public CompletableFuture<Result<Map<Scope, PlaceDetails>>> all(Call call) {
-        return gateway.read(call, state -> state.places().details().all())
-                .thenApply(result -> result.map(
-                        all -> all.stream().collect(Collectors.toMap(PlaceDetails::scope, Function.identity()))));
+    public Map<Scope, PlaceDetails> all(Call call) {
+        return gateway.read(call, state -> state.places().details().all()).stream()
+                .collect(Collectors.toMap(PlaceDetails::scope, Function.identity()));
     }
 
     private static Optional<Failure> validate(List<PlanShape> plan) {
@@ -64,19 +63,18 @@ public final class Places {
     }
 
     /** Returns the details of the whole library. */
-    public CompletableFuture<Result<PlaceDetails>> library(Call call) {
+    public PlaceDetails library(Call call) {
         return gateway.read(
                 call, state -> state.places().details().get(Scope.ALL).orElse(PlaceDetails.empty(0, Scope.ALL)));
     }
 
-    public CompletableFuture<Result<PlaceDetails>> changeLibrary(Call call, PlaceDetails.Change change) {
-        return Inputs.check(
-                        change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
-                        change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
-                        validate(change.library()),
-                        validateLanguage(change.library().getOrDefault(LibraryDetail.DEFAULT_LANGUAGE, "")))
-                .then(valid ->
-                        gateway.change(call, new LibraryCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
+    public PlaceDetails changeLibrary(Call call, PlaceDetails.Change change) {
+        Inputs.check(
+                change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
+                change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
+                validate(change.library()),
+                validateLanguage(change.library().getOrDefault(LibraryDetail.DEFAULT_LANGUAGE, "")));
+        return gateway.change(call, new LibraryCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class);
     }
 
     private static Optional<Failure> validate(Map<LibraryDetail, String> library) {
@@ -88,8 +86,8 @@ public final class Places {
     }
 
     private Optional<Failure> validateLanguage(String tag) {
-        List<String> availableLanguages =
-                List.copyOf(gateway.translations().names().keySet());
+        List<String> availableLanguages = Blocking.compute(
+                () -> List.copyOf(gateway.translations().names().keySet()));
         return tag.isEmpty() || availableLanguages.contains(tag)
                 ? Optional.empty()
                 : Optional.of(Inputs.invalid(
@@ -128,19 +126,17 @@ public final class Places {
     }
 
     /** Adds one of the library's own seat features, or replaces its names. Returns the library's details. */
-    public CompletableFuture<Result<OwnFeatures.Names>> setSeatFeature(Call call, String id, OwnFeatures.Names names) {
-        return Inputs.ownFeature("feature_id", id)
-                .then(feature -> Inputs.check(
-                                Inputs.required(TextRule.FEATURE_NAME, names.name()),
-                                validateNames(names.translations(), TextRule.FEATURE_NAME, tag -> "names." + tag))
-                        .then(valid -> PartialChanges.apply(
-                                gateway,
-                                call,
-                                PlaceDetails.class,
-                                state -> Result.ok(new OwnFeatureCommand.SetSeatFeature(
-                                        feature, withStoredNames(call, state, feature, names)))))
-                        .thenApply(result -> result.map(
-                                library -> OwnFeatures.of(library).all().get(feature))));
+    public OwnFeatures.Names setSeatFeature(Call call, String id, OwnFeatures.Names names) {
+        SeatFeature feature = Inputs.ownFeature("feature_id", id);
+        Inputs.check(
+                Inputs.required(TextRule.FEATURE_NAME, names.name()),
+                validateNames(names.translations(), TextRule.FEATURE_NAME, tag -> "names." + tag));
+        PlaceDetails library = PartialChanges.apply(
+                gateway,
+                call,
+                PlaceDetails.class,
+                state -> new OwnFeatureCommand.SetSeatFeature(feature, withStoredNames(call, state, feature, names)));
+        return OwnFeatures.of(library).all().get(feature);
     }
 
     /** Adds the translations that the caller has neither named nor seen. An empty one is removed. */
@@ -157,14 +153,13 @@ public final class Places {
     }
 
     /** Removes one of the library's own seat features. Returns the library's details. */
-    public CompletableFuture<Result<PlaceDetails>> removeSeatFeature(Call call, String id) {
-        return Inputs.ownFeature("feature_id", id)
-                .then(feature ->
-                        gateway.change(call, new OwnFeatureCommand.RemoveSeatFeature(feature), PlaceDetails.class));
+    public PlaceDetails removeSeatFeature(Call call, String id) {
+        SeatFeature feature = Inputs.ownFeature("feature_id", id);
+        return gateway.change(call, new OwnFeatureCommand.RemoveSeatFeature(feature), PlaceDetails.class);
     }
 
     /** Returns the public notices that haven't ended. */
-    CompletableFuture<Result<List<PublicNotice>>> notices(Call call) {
+    List<PublicNotice> notices(Call call) {
         return gateway.read(
                 call,
                 state -> PublicNotice.shownAt(
@@ -172,37 +167,36 @@ public final class Places {
     }
 
     /** Sets or replaces the public notice of the library or a branch. */
-    CompletableFuture<Result<PlaceDetails>> setNotice(Call call, PublicNotice notice) {
-        return Inputs.check(
-                        Inputs.required(TextRule.PUBLIC_NOTICE, notice.text()),
-                        Inputs.require(notice.isShownAt(gateway.now()), "end_time", "end_time must be in the future"))
-                .then(valid -> changeNotice(call, notice.branch(), notice.toChange()));
+    PlaceDetails setNotice(Call call, PublicNotice notice) {
+        Inputs.check(
+                Inputs.required(TextRule.PUBLIC_NOTICE, notice.text()),
+                Inputs.require(notice.isShownAt(gateway.now()), "end_time", "end_time must be in the future"));
+        return changeNotice(call, notice.branch(), notice.toChange());
     }
 
     /** @param branch empty for the whole library */
-    CompletableFuture<Result<PlaceDetails>> removeNotice(Call call, String branch) {
+    PlaceDetails removeNotice(Call call, String branch) {
         return changeNotice(call, branch, PublicNotice.removal());
     }
 
-    private CompletableFuture<Result<PlaceDetails>> changeNotice(Call call, String branch, PlaceDetails.Change change) {
+    private PlaceDetails changeNotice(Call call, String branch, PlaceDetails.Change change) {
         var scope = new Scope(branch, "");
-        return Inputs.check(Inputs.place(scope))
-                .then(valid -> gateway.change(call, new LibraryCommand.ChangePlace(scope, change), PlaceDetails.class));
+        Inputs.check(Inputs.place(scope));
+        return gateway.change(call, new LibraryCommand.ChangePlace(scope, change), PlaceDetails.class);
     }
 
     /** Changes the details of a branch or an area. */
-    public CompletableFuture<Result<PlaceDetails>> change(Call call, Scope scope, PlaceDetails.Change change) {
+    public PlaceDetails change(Call call, Scope scope, PlaceDetails.Change change) {
         if (scope.branch().isEmpty()) {
-            return CompletableFuture.completedFuture(
-                    Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected())));
+            throw new FailureException(Refusal.BRANCH_UNKNOWN);
         }
-        return Inputs.check(
-                        Inputs.place(scope),
-                        change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
-                        validateNames(change.translatedNames(), TextRule.BRANCH, PlaceNameField::fieldOf),
-                        change.floor().flatMap(text -> Inputs.text(TextRule.FLOOR, text)),
-                        change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
-                        change.plan().flatMap(Places::validate))
-                .then(valid -> gateway.change(call, new LibraryCommand.ChangePlace(scope, change), PlaceDetails.class));
+        Inputs.check(
+                Inputs.place(scope),
+                change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
+                validateNames(change.translatedNames(), TextRule.BRANCH, PlaceNameField::fieldOf),
+                change.floor().flatMap(text -> Inputs.text(TextRule.FLOOR, text)),
+                change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
+                change.plan().flatMap(Places::validate));
+        return gateway.change(call, new LibraryCommand.ChangePlace(scope, change), PlaceDetails.class);
     }
 }

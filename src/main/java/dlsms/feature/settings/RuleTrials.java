@@ -23,12 +23,13 @@ import dlsms.core.model.value.Level;
 import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.administration.RuleConflicts;
 import dlsms.core.rules.administration.RuleTrial;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -39,7 +40,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Simulates what proposed booking rules would have changed in recent weeks. Thread-safe. */
@@ -97,13 +97,12 @@ public final class RuleTrials {
      * @param proposals the rules to try, all together
      * @param days the number of past days to cover; 0 for four weeks
      */
-    public CompletableFuture<Result<Trial>> run(Call call, List<LibraryCommand.SetBookingRules> proposals, int days) {
-        return Result.mapAll(proposals, BookingSettings::validate)
-                .flatMap(validProposals -> Inputs.check(validateProposalCount(validProposals), validateDays(days))
-                        .map(valid -> validProposals))
-                .then(validProposals -> gateway.read(call, TrialInput::of)
-                        .thenCompose(result ->
-                                result.then(input -> gateway.runAsync(() -> run(call, input, validProposals, days)))));
+    public Trial run(Call call, List<LibraryCommand.SetBookingRules> proposals, int days) {
+        List<LibraryCommand.SetBookingRules> validProposals =
+                proposals.stream().map(BookingSettings::validate).toList();
+        Inputs.check(validateProposalCount(validProposals), validateDays(days));
+        TrialInput input = gateway.read(call, TrialInput::of);
+        return Blocking.compute(() -> run(call, input, validProposals, days));
     }
 
     private static Optional<Failure> validateProposalCount(List<LibraryCommand.SetBookingRules> proposals) {
@@ -144,7 +143,7 @@ public final class RuleTrials {
         }
     }
 
-    private Result<Trial> run(Call call, TrialInput input, List<LibraryCommand.SetBookingRules> proposals, int days) {
+    private Trial run(Call call, TrialInput input, List<LibraryCommand.SetBookingRules> proposals, int days) {
         LibraryState state = buildStateForReplay(input);
         LibraryState baseline = buildStateForReplay(input);
         var rules = new LibraryRules(gateway.machine().policy());
@@ -155,7 +154,7 @@ public final class RuleTrials {
             var decision = rules.decide(
                     state, Actor.SYSTEM, gateway.now(), extendToTrialPeriod(state, proposal, since, tried.size()));
             if (decision.outcome() instanceof Outcome.Rejected rejected) {
-                return Result.failed(new Failure.Rejected(rejected));
+                throw new FailureException(rejected);
             }
             decision.events().forEach(state::apply);
             var after = (BookingRules) ((Outcome.Changed) decision.outcome()).record();
@@ -181,20 +180,12 @@ public final class RuleTrials {
             tried.add(after);
         }
         SortedMap<BookingRule, Integer> desksReached = countDesksReached(state, tried);
-        return Result.mapAll(
-                        tried,
-                        each -> Inputs.check(
-                                Inputs.checkBranchAccess(call, each.scope().branch())))
-                .map(allowed -> replay(
-                        new RuleComparison(
-                                baseline,
-                                state,
-                                tried,
-                                List.copyOf(untried),
-                                findConflicts(input, proposals),
-                                desksReached),
-                        reservationsSince(input, since),
-                        since));
+        for (BookingRules each : tried) {
+            Inputs.check(Inputs.checkBranchAccess(call, each.scope().branch()));
+        }
+        var comparison = new RuleComparison(
+                baseline, state, tried, List.copyOf(untried), findConflicts(input, proposals), desksReached);
+        return replay(comparison, reservationsSince(input, since), since);
     }
 
     private SortedMap<BookingRule, Integer> countDesksReached(LibraryState state, List<BookingRules> tried) {

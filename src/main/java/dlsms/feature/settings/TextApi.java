@@ -7,6 +7,8 @@ import dlsms.integration.language.LanguageFiles;
 import dlsms.integration.language.LocalizedText;
 import dlsms.integration.language.TranslationValidator;
 import dlsms.integration.language.Translations;
+import dlsms.service.Blocking;
+import dlsms.service.Call;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.DeleteTextsRequest;
 import dlsms.wire.v1.GetLanguageFileRequest;
@@ -34,49 +36,50 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
 
     @Override
     public void getTexts(GetTextsRequest request, StreamObserver<Texts> to) {
-        Replies.send(to, incoming -> texts.read(incoming.read(), request.getLanguage()), TextApi::toProto);
+        Replies.send(to, incoming -> {
+            LibraryTexts.LanguageState languageState = texts.read(incoming.read(), request.getLanguage());
+            return Blocking.compute(() -> toProto(languageState));
+        });
     }
 
     @Override
     public void updateTexts(UpdateTextsRequest request, StreamObserver<TextsChange> to) {
         Replies.send(
                 to,
-                incoming -> texts.update(
+                incoming -> toChangeProto(texts.update(
                         incoming.call("").withExpectedRevision(request.getExpectedRevision()),
                         request.getLanguage(),
-                        request.getTextsMap()),
-                TextApi::toChangeProto);
+                        request.getTextsMap())));
     }
 
     @Override
     public void deleteTexts(DeleteTextsRequest request, StreamObserver<TextsChange> to) {
         Replies.send(
                 to,
-                incoming -> texts.delete(
-                        incoming.call("").withExpectedRevision(request.getExpectedRevision()), request.getLanguage()),
-                TextApi::toChangeProto);
+                incoming -> toChangeProto(texts.delete(
+                        incoming.call("").withExpectedRevision(request.getExpectedRevision()), request.getLanguage())));
     }
 
     @Override
     public void getLanguageFile(GetLanguageFileRequest request, StreamObserver<LanguageFile> to) {
-        Replies.send(
-                to,
-                incoming -> texts.read(incoming.read(), request.getLanguage()),
-                languageState -> LanguageFile.newBuilder()
-                        .setContent(ByteString.copyFrom(
-                                LanguageFiles.write(languageState.translations().choose(languageState.tag()))))
-                        .build());
+        Replies.send(to, incoming -> {
+            LibraryTexts.LanguageState languageState = texts.read(incoming.read(), request.getLanguage());
+            byte[] file = Blocking.compute(
+                    () -> LanguageFiles.write(languageState.translations().choose(languageState.tag())));
+            return LanguageFile.newBuilder()
+                    .setContent(ByteString.copyFrom(file))
+                    .build();
+        });
     }
 
     @Override
     public void setLanguageFile(SetLanguageFileRequest request, StreamObserver<TextsChange> to) {
-        Replies.send(
-                to,
-                incoming -> texts.replace(
-                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
-                        request.getLanguage(),
-                        request.getContent().toByteArray()),
-                TextApi::toChangeProto);
+        Replies.send(to, incoming -> {
+            Call call = incoming.call("").withExpectedRevision(request.getExpectedRevision());
+            LibraryCommand.SetTexts command = texts.replace(
+                    call, request.getLanguage(), request.getContent().toByteArray());
+            return Blocking.compute(() -> toChangeProto(command));
+        });
     }
 
     private static TextsChange toChangeProto(LibraryCommand.SetTexts command) {

@@ -1,12 +1,12 @@
 package dlsms.feature.settings;
 
 import dlsms.core.hours.ZoneOffsets;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -71,21 +71,32 @@ public final class TimeZones {
         return LocalDate.of(year, 1, 1).atStartOfDay(ZoneOffset.UTC).toInstant();
     }
 
-    /** Renews outdated time zone tables, at most once an hour and only on the leader. Must be called periodically. */
+    /**
+     * Renews outdated time zone tables, at most once an hour and only on the leader. Must be called periodically. Never
+     * blocks.
+     */
     public void renewIfDue() {
         if (!gateway.node().isLeader() || gateway.now().isBefore(nextCheckAt)) {
             return;
         }
         nextCheckAt = gateway.now().plus(RENEWAL_CHECK_INTERVAL);
-        gateway.read(Call.bySystem("", TIMEOUT), this::renewedTables).thenAccept(result -> {
-            if (result instanceof Result.Ok<List<ZoneOffsets>>(List<ZoneOffsets> renewed, var ignored)) {
-                renewed.forEach(zone -> gateway.propose(
-                        Call.bySystem("", TIMEOUT),
-                        new LibraryCommand.RenewTimeZone(zone),
-                        Outcome.class,
-                        outcome -> outcome));
-            }
-        });
+        Blocking.start(this::renew);
+    }
+
+    private void renew() {
+        try {
+            gateway.read(Call.bySystem("", TIMEOUT), this::renewedTables).forEach(this::store);
+        } catch (FailureException _) {
+            // The next check tries again.
+        }
+    }
+
+    private void store(ZoneOffsets table) {
+        try {
+            gateway.propose(Call.bySystem("", TIMEOUT), new LibraryCommand.RenewTimeZone(table));
+        } catch (FailureException _) {
+            // The next check tries again.
+        }
     }
 
     private List<ZoneOffsets> renewedTables(LibraryState state) {

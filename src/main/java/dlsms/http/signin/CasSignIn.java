@@ -5,7 +5,9 @@ import dlsms.integration.auth.CasServer;
 import dlsms.integration.auth.CasSessions;
 import dlsms.integration.auth.TokenStatus;
 import dlsms.integration.auth.Tokens;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FailureException;
 import dlsms.wire.v1.Session;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
@@ -127,14 +129,18 @@ final class CasSignIn {
         access.tokens()
                 .casSessions()
                 .verify(context.pathParam("session"))
-                .ifPresent(casSession -> access.guard()
-                        .sessions()
-                        .revoke(
-                                Call.bySystem("", SIGN_OUT_TIMEOUT),
-                                casSession.user(),
-                                casSession.signIn(),
-                                Tokens.LIFETIME));
+                .ifPresent(casSession -> Blocking.start(() -> revoke(casSession)));
         context.response().end();
+    }
+
+    private void revoke(CasSessions.Session session) {
+        try {
+            access.guard()
+                    .sessions()
+                    .revoke(Call.bySystem("", SIGN_OUT_TIMEOUT), session.user(), session.signIn(), Tokens.LIFETIME);
+        } catch (FailureException _) {
+            // The CAS server doesn't wait for the outcome, so there is nobody to tell.
+        }
     }
 
     /**

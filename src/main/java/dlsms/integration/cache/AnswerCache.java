@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * A cache of query answers, held in this process and optionally shared through Redis. On a miss, the answer is computed
- * once for all concurrent callers with the same key. Thread-safe, but must not be used on the main loop.
+ * once for all concurrent callers with the same key. Thread-safe. Lookups block, so they must not run on the main loop.
  */
 public final class AnswerCache<T> implements AutoCloseable {
 
@@ -27,7 +27,9 @@ public final class AnswerCache<T> implements AutoCloseable {
     private final CacheCounters counters;
     private final LocalCache<T> localCache;
     private final Optional<SharedCache<T>> sharedCache;
-    private final ConcurrentHashMap<CacheKey, CompletableFuture<CachedAnswer<T>>> pendingLoads =
+
+    /** The answers that are being loaded. A failed load completes with an empty result. */
+    private final ConcurrentHashMap<CacheKey, CompletableFuture<Optional<CachedAnswer<T>>>> pendingLoads =
             new ConcurrentHashMap<>();
 
     /**
@@ -66,26 +68,24 @@ public final class AnswerCache<T> implements AutoCloseable {
      * @param now the caller's time
      * @param loader computes the answer on a cache miss
      */
-    public CompletableFuture<CachedAnswer<T>> get(
-            CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
+    public CachedAnswer<T> get(CacheKey key, Instant now, Supplier<CachedAnswer<T>> loader) {
         Optional<CachedAnswer<T>> cached = findLocal(key, now);
         if (cached.isPresent()) {
-            return CompletableFuture.completedFuture(cached.get());
+            return cached.get();
         }
-        var future = new CompletableFuture<CachedAnswer<T>>();
-        var pendingLoad = pendingLoads.putIfAbsent(key, future);
+        var load = new CompletableFuture<Optional<CachedAnswer<T>>>();
+        var pendingLoad = pendingLoads.putIfAbsent(key, load);
         if (pendingLoad != null) {
             return awaitPendingLoad(pendingLoad, now, loader);
         }
-        fetch(key, now, loader).whenComplete((answer, error) -> {
-            pendingLoads.remove(key, future);
-            if (error == null) {
-                future.complete(answer);
-            } else {
-                future.completeExceptionally(error);
-            }
-        });
-        return future.copy();
+        Optional<CachedAnswer<T>> answer = Optional.empty();
+        try {
+            answer = Optional.of(fetch(key, now, loader));
+            return answer.get();
+        } finally {
+            pendingLoads.remove(key, load);
+            load.complete(answer);
+        }
     }
 
     private Optional<CachedAnswer<T>> findLocal(CacheKey key, Instant now) {
@@ -95,57 +95,36 @@ public final class AnswerCache<T> implements AutoCloseable {
     }
 
     // Waits for another caller's computation of the same key. Recomputes if that answer is not valid at {@code now}.
-    private CompletableFuture<CachedAnswer<T>> awaitPendingLoad(
-            CompletableFuture<CachedAnswer<T>> pendingLoad,
-            Instant now,
-            Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
-        return pendingLoad
-                .thenApply(Optional::of)
+    private CachedAnswer<T> awaitPendingLoad(
+            CompletableFuture<Optional<CachedAnswer<T>>> pendingLoad, Instant now, Supplier<CachedAnswer<T>> loader) {
+        Optional<CachedAnswer<T>> valid = pendingLoad
+                .copy()
                 .completeOnTimeout(Optional.empty(), PENDING_LOAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failed -> Optional.empty())
-                .thenCompose(found -> {
-                    var valid = found.filter(answer -> answer.isValidAt(now));
-                    (valid.isPresent() ? counters.coalescedLookups : counters.misses).increment();
-                    return valid.map(CompletableFuture::completedFuture).orElseGet(loader);
-                });
+                .join()
+                .filter(answer -> answer.isValidAt(now));
+        (valid.isPresent() ? counters.coalescedLookups : counters.misses).increment();
+        return valid.orElseGet(loader);
     }
 
-    private CompletableFuture<CachedAnswer<T>> fetch(
-            CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
+    private CachedAnswer<T> fetch(CacheKey key, Instant now, Supplier<CachedAnswer<T>> loader) {
         // Another caller may have finished since the first look-up.
         Optional<CachedAnswer<T>> cached = findLocal(key, now);
         if (cached.isPresent()) {
-            return CompletableFuture.completedFuture(cached.get());
+            return cached.get();
         }
-        return sharedCache
-                .filter(redis -> redis.isStable(key))
-                .map(redis -> fetch(redis, key, now, loader))
-                .orElseGet(() -> compute(key, loader));
-    }
-
-    private CompletableFuture<CachedAnswer<T>> fetch(
-            SharedCache<T> redis, CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
-        return redis.get(key, now).thenCompose(found -> {
-            if (found.isPresent()) {
-                counters.redisHits.increment();
-                storeLocally(key, found.get());
-                return CompletableFuture.completedFuture(found.get());
-            }
-            return compute(key, loader).thenApply(answer -> {
-                redis.put(key, answer);
-                return answer;
-            });
-        });
-    }
-
-    private CompletableFuture<CachedAnswer<T>> compute(
-            CacheKey key, Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
+        Optional<SharedCache<T>> redis = sharedCache.filter(shared -> shared.isStable(key));
+        Optional<CachedAnswer<T>> found =
+                redis.flatMap(shared -> shared.get(key, now).join());
+        if (found.isPresent()) {
+            counters.redisHits.increment();
+            storeLocally(key, found.get());
+            return found.get();
+        }
         counters.misses.increment();
-        return loader.get().thenApply(answer -> {
-            CachedAnswer<T> reused = reuseIfUnchanged(key, answer);
-            storeLocally(key, reused);
-            return reused;
-        });
+        CachedAnswer<T> answer = reuseIfUnchanged(key, loader.get());
+        storeLocally(key, answer);
+        redis.ifPresent(shared -> shared.put(key, answer));
+        return answer;
     }
 
     // Returns the previous instance if the new answer equals it, so that callers can skip re-encoding. This is common,

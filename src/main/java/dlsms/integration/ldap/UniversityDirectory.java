@@ -156,9 +156,7 @@ public final class UniversityDirectory {
         DirectorySettings.FailureLimit limit = settings.failureLimit();
         // Reserve the last attempt for addresses that the owner has used, so that strangers can't lock the owner out.
         int attemptsMax = attempt.isKnownAddress() ? limit.failuresMax() : Math.max(1, limit.failuresMax() - 1);
-        Duration retryDelay = wrongPasswordCounter
-                .countAttempt(account, attemptsMax, limit.resetAfter())
-                .join();
+        Duration retryDelay = wrongPasswordCounter.countAttempt(account, attemptsMax, limit.resetAfter());
         if (retryDelay.isPositive()) {
             return Optional.of(new DirectoryResult.TooManyFailures(retryDelay));
         }

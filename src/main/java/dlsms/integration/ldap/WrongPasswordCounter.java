@@ -1,7 +1,6 @@
 package dlsms.integration.ldap;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 
 /** Counts wrong passwords per account across the cluster. */
 public interface WrongPasswordCounter {
@@ -13,8 +12,8 @@ public interface WrongPasswordCounter {
      *
      * @return how long to wait, or zero if the password may be checked
      */
-    CompletableFuture<Duration> countAttempt(String account, int attemptsMax, Duration resetAfter);
+    Duration countAttempt(String account, int attemptsMax, Duration resetAfter);
 
-    /** Resets an account's count after a successful sign-in. */
+    /** Resets an account's count after a successful sign-in. Doesn't wait for other nodes. */
     void reset(String account);
 }

@@ -4,13 +4,13 @@ import com.google.protobuf.Message;
 import dlsms.core.model.Actor;
 import dlsms.core.model.value.UserId;
 import dlsms.engine.hash.Sha256;
+import dlsms.service.Basis;
 import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.CallTimeouts;
 import dlsms.service.DeskLookups;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +19,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The context of an admitted call. Once the call is answered, it also records the state on which the response is based.
- */
+/** The context of an admitted call. The {@link Call}s that it creates share one {@link Basis}. */
 public final class CallContext {
 
     static final Context.Key<CallContext> KEY = Context.key("dlsms-incoming");
@@ -33,7 +31,7 @@ public final class CallContext {
     private final CallOrigin origin;
     private final Deadline deadline;
     private final Context context;
-    private volatile Result.Basis basis = new Result.Basis(0, false);
+    private final Basis basis = new Basis();
 
     /** @param context the gRPC context, which is cancelled when the call ends */
     CallContext(
@@ -64,7 +62,16 @@ public final class CallContext {
         String id = requestId.isEmpty() ? options.requestId() : requestId;
         Duration timeout =
                 CallTimeouts.subtractSafetyMargin(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
-        return new Call(admittedCall.actor(), id, timeout, options.freshness(), this::hasEnded, origin.address());
+        return new Call(
+                admittedCall.actor(),
+                id,
+                timeout,
+                options.freshness(),
+                this::hasEnded,
+                origin.address(),
+                "",
+                "",
+                basis);
     }
 
     private boolean hasEnded() {
@@ -117,20 +124,16 @@ public final class CallContext {
     }
 
     /** In strict mode, checks that the caller has signed in recently. Otherwise always succeeds. */
-    public Result<Inputs.Success> requireRecentSignIn() {
-        return Inputs.check(guard.checkRecentSignIn(admittedCall.token()));
+    public void requireRecentSignIn() {
+        Inputs.check(guard.checkRecentSignIn(admittedCall.token()));
     }
 
     public CallOrigin origin() {
         return origin;
     }
 
-    void setBasis(Result.Basis newBasis) {
-        basis = newBasis;
-    }
-
     /** Returns the state on which the response is based. */
-    Result.Basis basis() {
+    Basis basis() {
         return basis;
     }
 }

@@ -5,10 +5,10 @@ import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.CallTimeouts;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Problem;
 import dlsms.service.RequestOptions;
-import dlsms.service.Result;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRules;
 import io.grpc.Context;
@@ -82,15 +82,16 @@ final class CallInterceptor implements ServerInterceptor {
         Optional<Failure> protocolError = stream.filter(StreamInfo::hasInvalidTimeout)
                 .map(invalid ->
                         RequestOptions.invalidValue("grpc-timeout", "1 to 8 digits and one of H, M, S, m, u, n"));
-        return switch (guard.admit(method, key -> readHeader(headers, key), origin.address(), protocolError)) {
-            case Result.Ok<CallGuard.Admitted>(var admitted, var ignored) -> {
-                var callContext = new CallContext(guard, admitted, origin, currentDeadline(), Context.current());
-                indexedCall.attach(callContext);
-                yield Contexts.interceptCall(
-                        Context.current().withValue(CallContext.KEY, callContext), indexedCall, headers, next);
-            }
-            case Result.Failed<CallGuard.Admitted>(Failure failure, var ignored) -> refuse(indexedCall, failure);
-        };
+        CallGuard.Admitted admitted;
+        try {
+            admitted = guard.admit(method, key -> readHeader(headers, key), origin.address(), protocolError);
+        } catch (FailureException e) {
+            return refuse(indexedCall, e.failure());
+        }
+        var callContext = new CallContext(guard, admitted, origin, currentDeadline(), Context.current());
+        indexedCall.attach(callContext);
+        return Contexts.interceptCall(
+                Context.current().withValue(CallContext.KEY, callContext), indexedCall, headers, next);
     }
 
     private static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, Failure failure) {

@@ -6,9 +6,9 @@ import dlsms.net.gate.Gate;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.CallTimeouts;
+import dlsms.service.FailureException;
 import dlsms.service.HeapGuard;
 import dlsms.service.Problem;
-import dlsms.service.Result;
 import dlsms.service.Sessions;
 import dlsms.service.methods.MethodRule;
 import io.grpc.Attributes;
@@ -146,13 +146,14 @@ public final class DirectCalls {
     public Optional<Problem> checkAccess(String method, Caller caller) {
         CallerAddress callerAddress =
                 gate.caller(caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
-        if (guard.admit(GrpcApi.METHOD_RULES.of(method), caller.metadata(), callerAddress, Optional.empty())
-                instanceof Result.Failed<?> failed) {
-            Problem problem = Problem.of(failed.failure());
+        try {
+            guard.admit(GrpcApi.METHOD_RULES.of(method), caller.metadata(), callerAddress, Optional.empty());
+            return Optional.empty();
+        } catch (FailureException e) {
+            Problem problem = Problem.of(e.failure());
             logRefusal(method, problem, caller);
             return Optional.of(problem);
         }
-        return Optional.empty();
     }
 
     /** Logs a call that the HTTP port refuses before it begins. */

@@ -1,9 +1,9 @@
 package dlsms.service.grpc;
 
 import com.google.protobuf.Message;
+import dlsms.service.Basis;
 import dlsms.service.Gateway;
 import dlsms.service.Problem;
-import dlsms.service.Result;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -67,7 +67,7 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
 
     @Override
     public void close(Status status, Metadata trailers) {
-        trailers.put(INDEX_KEY, Long.toString(basis().map(Result.Basis::index).orElseGet(gateway::appliedIndex)));
+        trailers.put(INDEX_KEY, Long.toString(basis().map(Basis::index).orElseGet(gateway::appliedIndex)));
         if (isReplayed()) {
             trailers.put(REPLAYED_KEY, "true");
         }
@@ -78,10 +78,10 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
     }
 
     private boolean isReplayed() {
-        return basis().filter(Result.Basis::replayed).isPresent();
+        return basis().filter(Basis::isReplayed).isPresent();
     }
 
-    private Optional<Result.Basis> basis() {
+    private Optional<Basis> basis() {
         return context.map(CallContext::basis).filter(basis -> basis.index() > 0);
     }
 }

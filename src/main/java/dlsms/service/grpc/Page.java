@@ -1,7 +1,7 @@
 package dlsms.service.grpc;
 
-import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
+import dlsms.service.Inputs;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -22,41 +22,35 @@ public record Page(String after, int size) {
      *
      * @param size the requested page size, or 0 for the default size {@code defaultSize}
      */
-    public static Result<Page> of(int size, String token, int defaultSize, int sizeMax) {
-        if (size < 0) {
-            return Result.failed(
-                    Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "page_size", "page_size must not be negative"));
-        }
+    public static Page of(int size, String token, int defaultSize, int sizeMax) {
+        Inputs.check(Inputs.require(size >= 0, "page_size", "page_size must not be negative"));
         try {
             String after = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8);
-            return Result.ok(new Page(after, size == 0 ? defaultSize : Math.min(size, sizeMax)));
-        } catch (IllegalArgumentException e) {
-            return badToken();
+            return new Page(after, size == 0 ? defaultSize : Math.min(size, sizeMax));
+        } catch (IllegalArgumentException _) {
+            throw badToken();
         }
     }
 
-    public static <T> Result<T> badToken() {
-        return Result.failed(Failure.Invalid.of(
-                Failure.InvalidReason.BAD_VALUE,
-                "page_token",
-                "page_token is not the next_page_token of another page"));
+    public static FailureException badToken() {
+        return Inputs.badValue("page_token", "page_token is not the next_page_token of another page");
     }
 
     /** Returns the number after which the page starts, or 0 for the first page. */
-    public Result<Integer> afterNumber() {
+    public int afterNumber() {
         try {
-            return Result.ok(after.isEmpty() ? 0 : Integer.parseInt(after));
-        } catch (NumberFormatException e) {
-            return badToken();
+            return after.isEmpty() ? 0 : Integer.parseInt(after);
+        } catch (NumberFormatException _) {
+            throw badToken();
         }
     }
 
     /** Returns the time after which the page starts, or the epoch for the first page. */
-    public Result<Instant> afterTime() {
+    public Instant afterTime() {
         try {
-            return Result.ok(after.isEmpty() ? Instant.EPOCH : Instant.parse(after));
-        } catch (DateTimeParseException e) {
-            return badToken();
+            return after.isEmpty() ? Instant.EPOCH : Instant.parse(after);
+        } catch (DateTimeParseException _) {
+            throw badToken();
         }
     }
 

@@ -1,45 +1,42 @@
 package dlsms.service.grpc;
 
+import dlsms.service.Blocking;
+import dlsms.service.FailureException;
 import dlsms.service.Problem;
-import dlsms.service.Result;
+import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs use cases and sends their results as gRPC responses. */
+/** Runs each use case on a virtual thread, and sends its result or its {@link FailureException} as the response. */
 public final class Replies {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 
-    /**
-     * The maximum size of a list that is converted on the I/O thread. Converting such a list takes a fraction of a
-     * millisecond.
-     */
-    private static final int INLINE_ELEMENTS_MAX = 200;
+    /** Converting a list of this size takes a fraction of a millisecond. */
+    private static final int SHORT_LIST_ELEMENTS_MAX = 200;
 
     private Replies() {}
 
     /** Runs a use case and sends its result. Sends nothing if the caller has disconnected. */
-    public static <T, R> void send(
-            StreamObserver<R> observer,
-            Function<CallContext, CompletableFuture<Result<T>>> useCase,
-            Function<? super T, ? extends R> toMessage) {
-        run(observer, useCase, (context, result) -> respond(observer, context, result, toMessage));
+    public static <R> void send(StreamObserver<R> observer, Function<CallContext, R> useCase) {
+        ignoreCancellation(observer);
+        start(observer, context -> respond(observer, useCase.apply(context)));
     }
 
     /**
-     * Runs a use case and sends the resulting list. A long list is converted on a separate thread, so that it doesn't
-     * block the I/O thread, and is compressed if the caller supports that.
+     * Runs a use case and sends the resulting list. A long list is converted with {@link Blocking#compute}, and is
+     * compressed if the caller supports that.
      */
     public static <T, R> void sendList(
             StreamObserver<R> observer,
-            Function<CallContext, CompletableFuture<Result<List<T>>>> useCase,
+            Function<CallContext, List<T>> useCase,
             Function<? super List<T>, ? extends R> toMessage) {
         sendSized(observer, useCase, List::size, toMessage);
     }
@@ -51,17 +48,21 @@ public final class Replies {
      */
     public static <T, R> void sendSized(
             StreamObserver<R> observer,
-            Function<CallContext, CompletableFuture<Result<T>>> useCase,
+            Function<CallContext, T> useCase,
             ToIntFunction<T> listSize,
             Function<? super T, ? extends R> toMessage) {
-        run(observer, useCase, (context, result) -> {
-            if (result instanceof Result.Ok<T>(T value, var ignored)
-                    && listSize.applyAsInt(value) > INLINE_ELEMENTS_MAX) {
-                ((ServerCallStreamObserver<R>) observer).setCompression(Gzip.ENCODING_NAME);
-                Thread.startVirtualThread(() -> respond(observer, context, result, toMessage));
-            } else {
-                respond(observer, context, result, toMessage);
+        ignoreCancellation(observer);
+        start(observer, context -> {
+            T result = useCase.apply(context);
+            if (listSize.applyAsInt(result) <= SHORT_LIST_ELEMENTS_MAX) {
+                respond(observer, toMessage.apply(result));
+                return;
             }
+            ((ServerCallStreamObserver<R>) observer).setCompression(Gzip.ENCODING_NAME);
+            Blocking.compute(() -> {
+                respond(observer, toMessage.apply(result));
+                return result;
+            });
         });
     }
 
@@ -69,65 +70,37 @@ public final class Replies {
      * Runs a use case that starts a stream, and sends an error if it fails. The use case sends the stream's messages
      * itself. The observer's cancel handler must already be set.
      */
-    public static <T> void startStream(
-            StreamObserver<?> observer, Function<CallContext, CompletableFuture<Result<T>>> useCase) {
-        execute(observer, useCase, (context, result) -> {
-            if (result instanceof Result.Failed<T>(var failure, var ignored)) {
-                observer.onError(GrpcErrors.of(failure));
-            }
-        });
+    public static void startStream(StreamObserver<?> observer, Consumer<CallContext> useCase) {
+        start(observer, useCase);
     }
 
-    private static <T, R> void run(
-            StreamObserver<R> observer,
-            Function<CallContext, CompletableFuture<Result<T>>> useCase,
-            BiConsumer<CallContext, Result<T>> onResult) {
-        // Without a cancel handler, answering a cancelled call throws.
-        ((ServerCallStreamObserver<R>) observer).setOnCancelHandler(() -> {});
-        execute(observer, useCase, onResult);
+    /** Without a cancel handler, answering a cancelled call throws. */
+    private static void ignoreCancellation(StreamObserver<?> observer) {
+        ((ServerCallStreamObserver<?>) observer).setOnCancelHandler(() -> {});
     }
 
-    private static <T> void execute(
-            StreamObserver<?> observer,
-            Function<CallContext, CompletableFuture<Result<T>>> useCase,
-            BiConsumer<CallContext, Result<T>> onResult) {
+    private static void start(StreamObserver<?> observer, Consumer<CallContext> useCase) {
         CallContext context = CallContext.current();
-        try {
-            useCase.apply(context).whenComplete((result, error) -> {
-                if (error == null) {
-                    onResult.accept(context, result);
-                } else {
-                    fail(observer, error);
-                }
-            });
-        } catch (RuntimeException e) {
-            fail(observer, e);
-        }
-    }
-
-    private static <T, R> void respond(
-            StreamObserver<R> observer,
-            CallContext context,
-            Result<T> result,
-            Function<? super T, ? extends R> toMessage) {
-        context.setBasis(result.basis());
-        try {
-            switch (result) {
-                case Result.Ok<T>(T value, var ignored) -> {
-                    observer.onNext(toMessage.apply(value));
-                    observer.onCompleted();
-                }
-                case Result.Failed<T>(var failure, var ignored) -> observer.onError(GrpcErrors.of(failure));
+        Blocking.start(Context.current().wrap(() -> {
+            try {
+                useCase.accept(context);
+            } catch (FailureException e) {
+                fail(observer, GrpcErrors.of(e.failure()));
+            } catch (RuntimeException e) {
+                LOG.error("event=call-failed", e);
+                fail(observer, GrpcErrors.of(Problem.INTERNAL));
             }
-        } catch (RuntimeException e) {
-            fail(observer, e);
-        }
+        }));
     }
 
-    private static void fail(StreamObserver<?> observer, Throwable error) {
-        LOG.error("event=call-failed", error);
+    private static <R> void respond(StreamObserver<R> observer, R message) {
+        observer.onNext(message);
+        observer.onCompleted();
+    }
+
+    private static void fail(StreamObserver<?> observer, StatusRuntimeException error) {
         try {
-            observer.onError(GrpcErrors.of(Problem.INTERNAL));
+            observer.onError(error);
         } catch (RuntimeException e) {
             LOG.warn("event=call-not-answered", e);
         }

@@ -3,8 +3,8 @@ package dlsms.service.grpc;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
-import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
+import dlsms.service.Inputs;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -19,25 +19,25 @@ public final class UpdateMasks {
     private UpdateMasks() {}
 
     /** Checks that an update changes only the given field, and returns the new values. */
-    public static <M extends Message> Result<M> requireOnly(String field, FieldMask mask, M values) {
-        return changedFields(List.of(field), mask, values).map(requestedFields -> values);
+    public static <M extends Message> M requireOnly(String field, FieldMask mask, M values) {
+        changedFields(List.of(field), mask, values);
+        return values;
     }
 
     /**
      * Returns the fields that an update changes, in the order of {@code updatableFields}. Fails if there are none, or
      * if any is not changeable.
      */
-    public static Result<List<String>> changedFields(List<String> updatableFields, FieldMask mask, Message values) {
+    public static List<String> changedFields(List<String> updatableFields, FieldMask mask, Message values) {
         List<String> requestedFields = mask.getPathsCount() > 0
                 ? mask.getPathsList()
                 : values.getAllFields().keySet().stream()
                         .map(FieldDescriptor::getName)
                         .toList();
-        return !requestedFields.isEmpty() && updatableFields.containsAll(requestedFields)
-                ? Result.ok(updatableFields.stream()
-                        .filter(requestedFields::contains)
-                        .toList())
-                : notUpdatableError(updatableFields, requestedFields);
+        if (requestedFields.isEmpty() || !updatableFields.containsAll(requestedFields)) {
+            throw notUpdatableError(updatableFields, requestedFields);
+        }
+        return updatableFields.stream().filter(requestedFields::contains).toList();
     }
 
     /**
@@ -45,11 +45,11 @@ public final class UpdateMasks {
      * name. A field that the mask names but the request doesn't set gets its default value.
      */
     @SuppressWarnings("unchecked") // a message's builder builds the same type
-    public static <M extends Message> Result<M> apply(M request) {
+    public static <M extends Message> M apply(M request) {
         FieldDescriptor maskField = request.getDescriptorForType().findFieldByName(MASK_FIELD);
         List<String> requestedFields = ((FieldMask) request.getField(maskField)).getPathsList();
         if (requestedFields.isEmpty()) {
-            return Result.ok(request);
+            return request;
         }
         List<FieldDescriptor> updatableFields = request.getDescriptorForType().getFields().stream()
                 .filter(field -> (field.hasPresence() || field.isMapField()) && !field.equals(maskField))
@@ -59,7 +59,7 @@ public final class UpdateMasks {
         List<String> unsupportedFields =
                 requestedFields.stream().filter(Predicate.not(names::contains)).toList();
         if (!unsupportedFields.isEmpty()) {
-            return notUpdatableError(names, unsupportedFields);
+            throw notUpdatableError(names, unsupportedFields);
         }
         Message.Builder builder = request.toBuilder();
         for (FieldDescriptor field : updatableFields) {
@@ -68,18 +68,17 @@ public final class UpdateMasks {
             } else if (field.isMapField()) {
                 continue; // a map changes only the keys that it contains
             } else if (!request.hasField(field) && field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
-                return Result.failed(Failure.Invalid.of(
-                        Failure.InvalidReason.BAD_VALUE, field.getName(), field.getName() + " can't be empty"));
+                throw Inputs.badValue(field.getName(), field.getName() + " can't be empty");
             } else if (!request.hasField(field)) {
                 builder.setField(field, request.getField(field)); // sets the default value
             }
         }
-        return Result.ok((M) builder.build());
+        return (M) builder.build();
     }
 
-    private static <M> Result<M> notUpdatableError(List<String> updatableFields, List<String> requestedFields) {
+    private static FailureException notUpdatableError(List<String> updatableFields, List<String> requestedFields) {
         String text = "only " + String.join(", ", updatableFields) + " can be changed"
                 + (requestedFields.isEmpty() ? ", and nothing is given" : ", not " + requestedFields);
-        return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, MASK_FIELD, text));
+        return Inputs.badValue(MASK_FIELD, text);
     }
 }

@@ -1,8 +1,9 @@
 package dlsms.feature.account;
 
+import static dlsms.service.UseCaseCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.core.model.Actor;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.User;
@@ -23,8 +24,9 @@ import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.TestNode;
+import dlsms.service.UseCaseCalls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +46,6 @@ class AccountTakeoverTest {
 
     private static final String CAMPUS = "https://login.uni.example";
     private static final CallOrigin HERE = new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty());
-    private static final Call CALL = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
     private static final Optional<Role> NOTHING = Optional.empty();
 
     private static Passwords passwords;
@@ -84,9 +85,7 @@ class AccountTakeoverTest {
             return DynamicTest.dynamicTest(name, () -> {
                 String spelled = " " + victim.studentId().toUpperCase(java.util.Locale.ROOT);
                 for (String id : List.of(victim.studentId(), spelled)) {
-                    Result<User> result = signIn(thief, id, told);
-                    assertThat(result).isInstanceOf(Result.Failed.class);
-                    assertThat(((Result.Failed<User>) result).failure()).isEqualTo(why);
+                    assertThat(failure(() -> signIn(thief, id, told))).isEqualTo(why);
                 }
                 assertThat(account(victim)).isEqualTo(victim);
             });
@@ -101,13 +100,13 @@ class AccountTakeoverTest {
         Failure closed = new Failure.LibraryAccount();
         Optional<Role> staff = Optional.of(Role.STAFF);
         Optional<Role> student = Optional.of(Role.STUDENT);
-        User linked = ok(signIn(Optional.of(at(CAMPUS, "ann")), "ann", NOTHING));
+        User linked = signIn(Optional.of(at(CAMPUS, "ann")), "ann", NOTHING);
         User boss = withRole(imported("boss"), Role.STAFF);
         User operator = withRole(imported("runs-servers"), Role.OPERATOR);
         User desk = changed(
                 imported("desk"),
                 UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of("Main Library")))));
-        User erased = ok(access.accounts().erase(CALL, imported("gone").id()));
+        User erased = access.accounts().erase(call(), imported("gone").id());
         return Stream.of(
                         new Case("an ID that was given again", linked, thief, NOTHING, another),
                         new Case("an ID that was given again to a librarian", linked, thief, staff, another),
@@ -119,7 +118,7 @@ class AccountTakeoverTest {
                         new Case("an administrator, as an operator", boss, thief, role(Role.OPERATOR), needsPassword),
                         new Case("an operator, as a student", operator, thief, student, needsPassword),
                         new Case("the staff of a branch, as a student", desk, thief, student, needsPassword),
-                        new Case("a program", ok(key("sync")), thief, staff, closed),
+                        new Case("a program", key("sync"), thief, staff, closed),
                         new Case("a screen in the hall", registered("screen-0123456789"), thief, NOTHING, closed),
                         new Case(
                                 "an account that was erased",
@@ -151,9 +150,12 @@ class AccountTakeoverTest {
     private static boolean links(String id, Assignment held, Assignment reported) {
         changed(imported(id), UserChange.NONE.withAssignment(Optional.of(held)));
         var person = new Person(Optional.of(at(CAMPUS, id)), id, "Somebody", Optional.empty(), NOTHING);
-        return people.findOrCreate(CALL, HERE, person.withAssignment(Optional.of(reported)))
-                        .join()
-                instanceof Result.Ok<User>;
+        try {
+            people.findOrCreate(call(), HERE, person.withAssignment(Optional.of(reported)));
+            return true;
+        } catch (FailureException _) {
+            return false;
+        }
     }
 
     @Test
@@ -161,7 +163,7 @@ class AccountTakeoverTest {
         var who = Optional.of(at("https://login.uni.example", "mail-1"));
         for (String told : List.of("", "eve@uni.example", "other@uni.example")) {
             var person = new Person(who, "s777", "Eve", Optional.empty(), NOTHING, Optional.of(told));
-            User user = ok(people.findOrCreate(CALL, HERE, person).join());
+            User user = people.findOrCreate(call(), HERE, person);
             assertThat(user.details().profile().get(ProfileField.EMAIL))
                     .isEqualTo(told.isEmpty() ? "" : "eve@uni.example");
         }
@@ -177,17 +179,17 @@ class AccountTakeoverTest {
         for (Optional<ExternalIdentity> who :
                 List.of(Optional.of(at(CAMPUS, "assistant")), Optional.<ExternalIdentity>empty())) {
             var person = new Person(who, "assistant" + who.isPresent(), "Ada", Optional.empty(), NOTHING);
-            assertThat(ok(people.findOrCreate(CALL, HERE, person.withAssignment(Optional.of(desk))))
+            assertThat(people.findOrCreate(call(), HERE, person.withAssignment(Optional.of(desk)))
                             .rights()
                             .has(Permission.DESK, "Main Library"))
                     .isTrue();
-            assertThat(ok(people.findOrCreate(CALL, HERE, person.withAssignment(Optional.of(Assignment.NONE))))
+            assertThat(people.findOrCreate(call(), HERE, person.withAssignment(Optional.of(Assignment.NONE)))
                             .rights())
                     .isEqualTo(Rights.NONE);
         }
         var known =
                 new Person(Optional.empty(), registered("has-password").studentId(), "Ben", Optional.empty(), NOTHING);
-        assertThat(ok(people.findOrCreate(CALL, HERE, known.withAssignment(Optional.of(desk))))
+        assertThat(people.findOrCreate(call(), HERE, known.withAssignment(Optional.of(desk)))
                         .rights())
                 .isEqualTo(Rights.NONE);
     }
@@ -196,28 +198,20 @@ class AccountTakeoverTest {
         return new ExternalIdentity(issuer, subject);
     }
 
-    private static Result<User> signIn(Optional<ExternalIdentity> who, String id, Optional<Role> told) {
-        return people.findOrCreate(CALL, HERE, new Person(who, id, "Somebody", Optional.empty(), told))
-                .join();
+    private static User signIn(Optional<ExternalIdentity> who, String id, Optional<Role> told) {
+        return people.findOrCreate(call(), HERE, new Person(who, id, "Somebody", Optional.empty(), told));
     }
 
-    private static <T> T ok(Result<T> result) {
-        return switch (result) {
-            case Result.Ok<T> ok -> ok.value();
-            case Result.Failed<T> failed -> throw new AssertionError(failed.failure());
-        };
-    }
-
-    private static <T> T ok(CompletableFuture<Result<T>> result) {
-        return ok(result.join());
+    private static Call call() {
+        return Call.bySystem("", Duration.ofSeconds(10));
     }
 
     private static User account(User user) {
-        return ok(access.accounts().get(CALL, user.id()));
+        return access.accounts().get(call(), user.id());
     }
 
     private static User imported(String id) {
-        return ok(access.accounts().createOrUpdate(CALL, id, UserChange.NONE));
+        return access.accounts().createOrUpdate(call(), id, UserChange.NONE);
     }
 
     private static User registered(String id) {
@@ -229,18 +223,17 @@ class AccountTakeoverTest {
     }
 
     private static User add(String id, Role role) {
-        return account(ok(access.accounts().add(CALL, new Accounts.Registration(id, id, "password123"), role)));
+        return account(access.accounts().add(call(), new Accounts.Registration(id, id, "password123"), role));
     }
 
-    private static Result<User> key(String name) {
-        return new ApiKeys(access)
-                .create(CALL, new UserId(0), name, Optional.of(Role.STAFF), Optional.empty(), 1)
-                .join()
-                .map(made -> account(made.user()));
+    private static User key(String name) {
+        return account(new ApiKeys(access)
+                .create(call(), new UserId(0), name, Optional.of(Role.STAFF), Optional.empty(), 1)
+                .user());
     }
 
     private static User changed(User user, UserChange change) {
-        return account(ok(access.accounts().change(CALL, user.id(), change)).user());
+        return account(access.accounts().change(call(), user.id(), change).user());
     }
 
     private static User withRole(User user, Role role) {
@@ -250,9 +243,9 @@ class AccountTakeoverTest {
     /** The university has reassigned a person's ID to somebody who already has an account of their own. */
     @Test
     void reassignedIdDoesNotOpenThePreviousOwnersAccount() {
-        User eve = ok(signIn(Optional.of(at(CAMPUS, "eve")), "eve", NOTHING));
+        User eve = signIn(Optional.of(at(CAMPUS, "eve")), "eve", NOTHING);
         User fay = imported("fay");
-        assertThat(ok(signIn(Optional.of(at(CAMPUS, "eve")), "fay", NOTHING))).isEqualTo(eve);
+        assertThat(signIn(Optional.of(at(CAMPUS, "eve")), "fay", NOTHING)).isEqualTo(eve);
         assertThat(account(fay)).isEqualTo(fay);
     }
 
@@ -261,8 +254,8 @@ class AccountTakeoverTest {
         User imported = imported("gus");
         for (String id : List.of("gus", "hal")) {
             List<CompletableFuture<User>> sessions = IntStream.range(0, 8)
-                    .mapToObj(number -> CompletableFuture.supplyAsync(() ->
-                            ok(signIn(Optional.of(at(CAMPUS, "sub-" + id)), id, NOTHING))))
+                    .mapToObj(number ->
+                            UseCaseCalls.start(() -> signIn(Optional.of(at(CAMPUS, "sub-" + id)), id, NOTHING)))
                     .toList();
             assertThat(sessions.stream().map(CompletableFuture::join).distinct())
                     .singleElement()
@@ -273,18 +266,20 @@ class AccountTakeoverTest {
 
     @Test
     void unlinkedAccountCanBeLinkedToANewSubjectIdentifier() {
-        User ida = ok(signIn(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING));
-        assertThat(signIn(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING)).isInstanceOf(Result.Failed.class);
+        User ida = signIn(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING);
+        assertThatThrownBy(() -> signIn(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING))
+                .isInstanceOf(FailureException.class);
         changed(ida, UserChange.NONE.withUnlink());
-        assertThat(ok(signIn(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING)).id())
+        assertThat(signIn(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING).id())
                 .isEqualTo(ida.id());
-        assertThat(signIn(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING)).isInstanceOf(Result.Failed.class);
+        assertThatThrownBy(() -> signIn(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING))
+                .isInstanceOf(FailureException.class);
     }
 
     @Test
     void librarianSignsInToAPreparedStaffAccount() {
         User jan = withRole(imported("jan"), Role.STAFF);
-        assertThat(ok(signIn(Optional.of(at(CAMPUS, "jan")), "jan", role(Role.STAFF))))
+        assertThat(signIn(Optional.of(at(CAMPUS, "jan")), "jan", role(Role.STAFF)))
                 .matches(user -> user.id().equals(jan.id()) && user.isStaff());
     }
 }

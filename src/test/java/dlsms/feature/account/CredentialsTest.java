@@ -20,7 +20,6 @@ import dlsms.http.LogCapture;
 import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.CreateReservationRequest;
@@ -489,13 +488,9 @@ class CredentialsTest extends SingleNodeTestBase {
     @Test
     void emailAboutAPasswordFromStaffCannotBeTurnedOff() {
         administrator.ok("PATCH /v1/users/1", "{'messages':'account:none'}");
-        User alice = ((Result.Ok<User>) node.testNode
-                        .gateway
-                        .read(
-                                Call.bySystem("", Duration.ofMinutes(1)),
-                                state -> state.user(new UserId(1)).orElseThrow())
-                        .join())
-                .value();
+        User alice = node.testNode.gateway.read(
+                Call.bySystem("", Duration.ofMinutes(1)),
+                state -> state.user(new UserId(1)).orElseThrow());
 
         assertThat(MessagePreferences.channelsFor(alice, PersonalNotice.Kind.BLOCKED, MessageDefaults.BUILT_IN))
                 .isEmpty();

@@ -54,10 +54,7 @@ class DefaultsPagesTest {
     void librarianOfAnUpgradedLibrarySecuresTheAccountDecidesOnRetentionAndSetsUpADisplay() throws IOException {
         start(TestNode.atOldestLevel(folder), SignInConfigs.DEFAULT);
         var raise = new LibraryCommand.RaiseLevel(Level.NEWEST, 0);
-        node.testNode
-                .gateway
-                .propose(Call.bySystem("", Duration.ofMinutes(1)), raise, answer -> true)
-                .join();
+        node.testNode.gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), raise);
         signIns.staff().ok("PATCH /v1/users/1", "{'role':'STAFF'}");
 
         signInWithAWeakPassword();

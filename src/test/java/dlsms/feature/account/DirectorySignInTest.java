@@ -1,9 +1,12 @@
 package dlsms.feature.account;
 
+import static dlsms.service.UseCaseCalls.failure;
+import static dlsms.service.UseCaseCalls.rejection;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.model.Actor;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.User;
 import dlsms.http.JsonCalls;
@@ -24,7 +27,7 @@ import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,23 +74,18 @@ class DirectorySignInTest {
         passwords.close();
     }
 
-    private Result<SignInFlow.UserSession> logIn(String id, String password) {
+    private SignInFlow.UserSession logIn(String id, String password) {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-        return logIns.signIn(call, HERE, id, password).join();
+        return logIns.signIn(call, HERE, id, password);
     }
 
     @Test
     void firstDirectorySignInCreatesAnAccount() {
         for (String typed : new String[] {"s77", "S77"}) {
-            assertThat(logIn(typed, "of-the-university"))
-                    .isInstanceOfSatisfying(
-                            Result.Ok.class,
-                            result -> assertThat(((SignInFlow.UserSession) result.value()).user())
-                                    .satisfies(user -> {
-                                        assertThat(user.studentId()).isEqualTo("s77");
-                                        assertThat(user.name()).isEqualTo("Ada, Countess");
-                                        assertThat(user.passwordHash()).isEmpty();
-                                    }));
+            User user = logIn(typed, "of-the-university").user();
+            assertThat(user.studentId()).isEqualTo("s77");
+            assertThat(user.name()).isEqualTo("Ada, Countess");
+            assertThat(user.passwordHash()).isEmpty();
         }
     }
 
@@ -115,10 +113,7 @@ class DirectorySignInTest {
         for (String[] each : new String[][] {
             {"s77", "guessed"}, {"s77", ""}, {"s78", "of-the-university"}, {"s77,ou=people", "of-the-university"}
         }) {
-            assertThat(logIn(each[0], each[1]))
-                    .as(each[0])
-                    .matches(result -> result
-                            instanceof Result.Failed<SignInFlow.UserSession>(Failure.Unauthenticated why, var basis));
+            assertThat(failure(() -> logIn(each[0], each[1]))).as(each[0]).isInstanceOf(Failure.Unauthenticated.class);
         }
     }
 
@@ -127,65 +122,53 @@ class DirectorySignInTest {
     void directorySignInIsRefusedForAStaffAccountWithAPassword() {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         new Accounts(one.gateway, passwords, AccountOwnerMailer.NONE, Strictness.TRIAL)
-                .addStaff(call, new Accounts.Registration("boss", "First Administrator", "of-the-library"))
-                .join();
+                .addStaff(call, new Accounts.Registration("boss", "First Administrator", "of-the-library"));
 
-        assertThat(logIn("boss", "of-the-university")).isInstanceOf(Result.Failed.class);
-        assertThat(logIn("b.oss", "of-the-university"))
-                .matches(result -> result
-                                instanceof
-                                Result.Failed<SignInFlow.UserSession>(Failure.Rejected(Outcome.Rejected why), var basis)
-                        && why.refusal() == Refusal.LINK_NEEDS_PASSWORD);
-        assertThat(logIn("boss", "of-the-library")).isInstanceOf(Result.Ok.class);
+        assertThatThrownBy(() -> logIn("boss", "of-the-university")).isInstanceOf(FailureException.class);
+        assertThat(rejection(() -> logIn("b.oss", "of-the-university")).refusal())
+                .isEqualTo(Refusal.LINK_NEEDS_PASSWORD);
+        assertThatCode(() -> logIn("boss", "of-the-library")).doesNotThrowAnyException();
     }
 
     @Test
     void directoryIsNotQueriedAfterThreeWrongPasswords() {
         for (int i = 0; i < 3; i++) {
-            assertThat(logIn("s77", "guessed"))
-                    .matches(result -> result
-                            instanceof Result.Failed<SignInFlow.UserSession>(Failure.Unauthenticated why, var basis));
+            assertThat(failure(() -> logIn("s77", "guessed"))).isInstanceOf(Failure.Unauthenticated.class);
         }
-        assertThat(logIn("s77", "of-the-university"))
-                .isEqualTo(Result.failed(new Failure.Busy("directoryFailuresMax", 1_800_000)));
+        assertThat(failure(() -> logIn("s77", "of-the-university")))
+                .isEqualTo(new Failure.Busy("directoryFailuresMax", 1_800_000));
     }
 
     @Test
     void unreachableDirectoryCausesATemporaryFailure() {
         directory.close();
-        assertThat(logIn("s77", "of-the-university"))
-                .matches(result ->
-                        result instanceof Result.Failed<SignInFlow.UserSession>(Failure.NotNow why, var basis));
+        assertThat(failure(() -> logIn("s77", "of-the-university"))).isInstanceOf(Failure.NotNow.class);
     }
 
     /** Signs in a person whom Kerberos has authenticated. Kerberos provides only a name. */
-    private Result<SignInFlow.UserSession> logInWithKerberos(String name) {
+    private SignInFlow.UserSession logInWithKerberos(String name) {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         var person = new Person(Optional.empty(), name, name, Optional.empty(), Optional.empty());
         String statement = tokens.confirmations().issue(person).orElseThrow();
-        return logIns.signInAtUniversity(call, HERE, statement, "", "").join();
-    }
-
-    private static User user(Result<SignInFlow.UserSession> result) {
-        return ((Result.Ok<SignInFlow.UserSession>) result).value().user();
+        return logIns.signInAtUniversity(call, HERE, statement, "", "");
     }
 
     @Test
     void kerberosUserIsIdentifiedThroughTheDirectory() {
         logIns = logIns(new DirectorySettings.BySearch(Optional.of(FakeDirectory.SEARCHER), "(uid={})"));
-        User bea = user(logInWithKerberos("b.oss"));
+        User bea = logInWithKerberos("b.oss").user();
         assertThat(bea.studentId()).isEqualTo("boss");
         assertThat(bea.name()).isEqualTo("Bea Oss");
-        assertThat(user(logIn("b.oss", "of-the-university")).id()).isEqualTo(bea.id());
-        assertThat(user(logInWithKerberos("guest@other.example")).details().identities())
+        assertThat(logIn("b.oss", "of-the-university").user().id()).isEqualTo(bea.id());
+        assertThat(logInWithKerberos("guest@other.example").user().details().identities())
                 .isEmpty();
         directory.close();
-        assertThat(logInWithKerberos("s77")).isInstanceOf(Result.Failed.class);
+        assertThatThrownBy(() -> logInWithKerberos("s77")).isInstanceOf(FailureException.class);
     }
 
     @Test
     void kerberosUserCannotUseALinkedAccountWithoutASearchAccount() {
-        assertThat(logIn("s77", "of-the-university")).isInstanceOf(Result.Ok.class);
-        assertThat(logInWithKerberos("s77")).isInstanceOf(Result.Failed.class);
+        assertThatCode(() -> logIn("s77", "of-the-university")).doesNotThrowAnyException();
+        assertThatThrownBy(() -> logInWithKerberos("s77")).isInstanceOf(FailureException.class);
     }
 }

@@ -119,10 +119,7 @@ class PasswordResetTest extends SingleNodeTestBase {
         for (String id : List.of("linked", "university")) {
             var link = new LibraryCommand.LinkPerson(
                     new ExternalIdentity("https://id.example", id), id, id, UserChange.NONE, "hash");
-            node.testNode
-                    .gateway
-                    .change(Call.bySystem("", Duration.ofMinutes(1)), link, User.class)
-                    .join();
+            node.testNode.gateway.change(Call.bySystem("", Duration.ofMinutes(1)), link, User.class);
         }
         JsonCalls.student(node, "api:app");
         node.bounce(WebNode.ALICE, EMAIL);

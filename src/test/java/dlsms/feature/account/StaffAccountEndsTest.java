@@ -18,7 +18,6 @@ import dlsms.core.model.value.UserId;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.net.URI;
@@ -75,21 +74,14 @@ class StaffAccountEndsTest {
     private static void awaitEnding(int expected) {
         await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(3)).until(() -> {
             upkeep.startTasks();
-            return node.testNode
-                                    .gateway
-                                    .read(BY_SYSTEM, state -> state.accounts().expiringCount())
-                                    .join()
-                            instanceof Result.Ok<Integer>(Integer ending, var basis)
-                    && ending == expected;
+            return node.testNode.gateway.read(
+                            BY_SYSTEM, state -> state.accounts().expiringCount())
+                    == expected;
         });
     }
 
     private static void propose(LibraryCommand command) {
-        assertThat(node.testNode
-                        .gateway
-                        .propose(BY_SYSTEM, command, answer -> true)
-                        .join())
-                .isInstanceOf(Result.Ok.class);
+        node.testNode.gateway.propose(BY_SYSTEM, command);
     }
 
     @Test

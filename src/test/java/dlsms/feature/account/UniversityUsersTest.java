@@ -1,11 +1,13 @@
 package dlsms.feature.account;
 
+import static dlsms.service.UseCaseCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dlsms.core.model.Actor;
 import dlsms.core.model.User;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
@@ -22,8 +24,9 @@ import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.TestNode;
+import dlsms.service.UseCaseCalls;
 import dlsms.service.methods.MethodRule;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +45,6 @@ import org.slf4j.LoggerFactory;
 class UniversityUsersTest {
 
     private static final CallOrigin HERE = new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty());
-    private static final Call CALL = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
     private static final MethodRule READS =
             new MethodRule(MethodRule.Effect.READS, MethodRule.Callers.SIGNED_IN, MethodRule.Time.USUAL);
 
@@ -76,19 +78,16 @@ class UniversityUsersTest {
         return (Logger) LoggerFactory.getLogger("dlsms");
     }
 
-    private static <T> T ok(CompletableFuture<Result<T>> result) {
-        return switch (result.join()) {
-            case Result.Ok<T> ok -> ok.value();
-            case Result.Failed<T> failed -> throw new AssertionError(failed.failure());
-        };
+    private static Call call() {
+        return Call.bySystem("", Duration.ofSeconds(10));
     }
 
     private User withPassword(String id, Role role) {
-        return ok(access.accounts().add(CALL, new Accounts.Registration(id, "Local " + id, "password123"), role));
+        return access.accounts().add(call(), new Accounts.Registration(id, "Local " + id, "password123"), role);
     }
 
     private User change(User user, UserChange change) {
-        return ok(access.accounts().change(CALL, user.id(), change)).user();
+        return access.accounts().change(call(), user.id(), change).user();
     }
 
     private static UserChange role(Role role) {
@@ -99,18 +98,13 @@ class UniversityUsersTest {
         return UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of(branch))));
     }
 
-    private Result<User> signIn(String id, Optional<Role> role) {
+    private User signIn(String id, Optional<Role> role) {
         return people.findOrCreate(
-                        CALL, HERE, new Person(Optional.empty(), id, "Somebody Else", Optional.empty(), role))
-                .join();
+                call(), HERE, new Person(Optional.empty(), id, "Somebody Else", Optional.empty(), role));
     }
 
     private void assertRefused(String id, Optional<Role> role) {
-        assertThat(signIn(id, role))
-                .as(id)
-                .isInstanceOfSatisfying(
-                        Result.Failed.class,
-                        failed -> assertThat(failed.failure()).isInstanceOf(Failure.LibraryAccount.class));
+        assertThat(failure(() -> signIn(id, role))).as(id).isInstanceOf(Failure.LibraryAccount.class);
     }
 
     private void assertLogged(String... parts) {
@@ -129,7 +123,7 @@ class UniversityUsersTest {
                     List.of(Optional.<Role>empty(), Optional.of(Role.STUDENT), Optional.of(Role.STAFF))) {
                 assertRefused(each.studentId().toUpperCase(Locale.ROOT), claim);
             }
-            assertThat(ok(access.accounts().get(CALL, each.id())).withoutSecrets())
+            assertThat(access.accounts().get(call(), each.id()).withoutSecrets())
                     .isEqualTo(each.withoutSecrets());
             assertLogged("event=login-refused", each.studentId(), "has rights of staff and a password", "--passwords");
         }
@@ -137,21 +131,21 @@ class UniversityUsersTest {
 
     @Test
     void lastAdministratorIsNotDemoted() {
-        assertThat(signIn("l7", Optional.of(Role.STAFF))).isInstanceOf(Result.Ok.class);
-        ok(new ApiKeys(access)
+        signIn("l7", Optional.of(Role.STAFF));
+        new ApiKeys(access)
                 .create(
-                        CALL,
+                        call(),
                         new UserId(0),
                         "sync",
                         Optional.of(Role.STAFF),
                         Optional.empty(),
-                        1)); // an API key doesn't count as an administrator
+                        1); // an API key doesn't count as an administrator
 
-        assertThat(signIn("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STAFF));
+        assertThat(signIn("l7", Optional.of(Role.STUDENT)).role()).isEqualTo(Role.STAFF);
         assertLogged("event=role-kept", "l7", "last administrator");
 
         signIn("l8", Optional.of(Role.STAFF));
-        assertThat(signIn("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STUDENT));
+        assertThat(signIn("l7", Optional.of(Role.STUDENT)).role()).isEqualTo(Role.STUDENT);
     }
 
     @Test
@@ -160,58 +154,53 @@ class UniversityUsersTest {
             signIn("l7", Optional.of(Role.STAFF));
             signIn("l8", Optional.of(Role.STAFF));
             CompletableFuture.allOf(Stream.of("l7", "l8")
-                            .map(id -> CompletableFuture.runAsync(() -> signIn(id, Optional.of(Role.STUDENT))))
+                            .map(id -> UseCaseCalls.start(() -> signIn(id, Optional.of(Role.STUDENT))))
                             .toArray(CompletableFuture[]::new))
                     .join();
             boolean isAnybodyLeft =
-                    ok(one.gateway.read(CALL, state -> state.users().stream().anyMatch(User::isStaff)));
+                    one.gateway.read(call(), state -> state.users().stream().anyMatch(User::isStaff));
             assertThat(isAnybodyLeft).isTrue();
         }
-    }
-
-    private static boolean is(Result<Role> result, Role role) {
-        return result instanceof Result.Ok<Role>(Role value, var basis) && value == role;
     }
 
     /** Otherwise whoever registered the account, and knows its password, would get staff rights. */
     @Test
     void accountWithAPasswordGetsNoStaffRightsFromTheUniversity() {
         withPassword("l9", Role.STUDENT);
-        assertThat(signIn("l9", Optional.of(Role.STAFF)).map(User::role)).matches(role -> is(role, Role.STUDENT));
+        assertThat(signIn("l9", Optional.of(Role.STAFF)).role()).isEqualTo(Role.STUDENT);
         assertLogged("event=role-kept", "l9", "password");
     }
 
     @Test
     void nobodyCanClaimAnApiKeyOrScreenAccount() {
-        ok(new ApiKeys(access).create(CALL, new UserId(0), "sync", Optional.of(Role.STAFF), Optional.empty(), 1));
+        new ApiKeys(access).create(call(), new UserId(0), "sync", Optional.of(Role.STAFF), Optional.empty(), 1);
         for (String id : List.of("api:sync", "API:sync", "api:not-made-yet", "screen-0123456789")) {
             assertRefused(id, Optional.empty());
         }
-        assertThat(access.logIns()
-                        .register(CALL, HERE, new Accounts.Registration("api:later", "Thief", "password123"))
-                        .join())
-                .isInstanceOf(Result.Failed.class);
+        assertThatThrownBy(() -> access.logIns()
+                        .register(call(), HERE, new Accounts.Registration("api:later", "Thief", "password123")))
+                .isInstanceOf(FailureException.class);
     }
 
     /** A session lasts a day, and the account's rights may change during that time. */
     @Test
     void universitySessionEndsWhenAnAccountWithAPasswordGetsStaffRights() {
         User ada = withPassword("ada", Role.STUDENT);
-        assertThat(signIn("ada", Optional.empty())).isInstanceOf(Result.Ok.class);
+        signIn("ada", Optional.empty());
         String byUniversity =
                 tokens.issueSession(ada, true, false, Assurance.SECOND_FACTOR).orElseThrow();
         String byPassword = tokens.issue(ada).orElseThrow();
-        assertThat(admit(byUniversity)).isInstanceOf(Result.Ok.class);
+        assertThatCode(() -> admit(byUniversity)).doesNotThrowAnyException();
 
         for (UserChange each : List.of(role(Role.STAFF), role(Role.OPERATOR), staffOf("Main Library"))) {
             change(ada, each);
-            assertThat(admit(byUniversity)).isInstanceOf(Result.Failed.class);
-            assertThat(admit(byPassword)).isInstanceOf(Result.Ok.class);
+            assertThatThrownBy(() -> admit(byUniversity)).isInstanceOf(FailureException.class);
+            assertThatCode(() -> admit(byPassword)).doesNotThrowAnyException();
             change(ada, role(Role.STUDENT));
         }
     }
 
-    private Result<CallGuard.Admitted> admit(String token) {
+    private CallGuard.Admitted admit(String token) {
         return access.guard()
                 .admit(
                         READS,

@@ -3,34 +3,30 @@ package dlsms.feature.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.CommandCodec;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.storage.RocksLogStore;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogReadRequest;
 import dlsms.feature.seats.Seats;
 import dlsms.integration.auth.FastPasswords;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BootstrapTest {
 
     private static Optional<User> user(TestNode one, String studentId) {
-        return ok(one.gateway.read(CALL, state -> state.userByStudentId(studentId)));
+        return one.gateway.read(CALL, state -> state.userByStudentId(studentId));
     }
 
     private static final Bootstrap.InitialData NONE = new Bootstrap.InitialData(false, Optional.empty());
@@ -99,7 +95,7 @@ class BootstrapTest {
     @Test
     void libraryWithItsOwnSeatsOrUsersGetsNoSampleData(@TempDir Path other) {
         try (var one = TestNode.withInitialData(folder, NONE)) {
-            ok(one.useCases.seats().add(CALL, new LibraryCommand.AddSeat("Own", "Hall", true, true, false)));
+            one.useCases.seats().add(CALL, new LibraryCommand.AddSeat("Own", "Hall", true, true, false));
         }
         try (var one = TestNode.withInitialData(other, NONE)) {
             propose(one, new LibraryCommand.Register("s77", "Ada", "$2b$12$hash", Role.STUDENT));
@@ -121,7 +117,7 @@ class BootstrapTest {
         try (var one = TestNode.bootstrappedWithSampleData(folder)) {
             assertThat(user(one, "S2021003")).isEmpty();
             assertThat(user(one, "S2021010")).isEmpty();
-            int accounts = ok(one.gateway.read(CALL, state -> state.users().size()));
+            int accounts = one.gateway.read(CALL, state -> state.users().size());
             assertThat(accounts).isEqualTo(10);
         }
     }
@@ -131,7 +127,7 @@ class BootstrapTest {
     void newLeaderCompletesPartlyLoadedSampleData(@TempDir Path other) {
         List<SampleData.MissingRecord> all;
         try (var one = TestNode.withInitialData(folder, NONE)) {
-            all = ok(one.gateway.read(CALL, state -> SampleData.findMissing(state, FastPasswords.SAMPLE_HASH)));
+            all = one.gateway.read(CALL, state -> SampleData.findMissing(state, FastPasswords.SAMPLE_HASH));
             all.subList(0, 7).forEach(each -> propose(one, each.command()));
         }
         try (var one = TestNode.withInitialData(other, NONE)) {
@@ -166,8 +162,7 @@ class BootstrapTest {
     }
 
     private static void propose(TestNode one, LibraryCommand command) {
-        assertThat(ok(one.gateway.propose(CALL, command, CommandAnswer::outcome)))
-                .isNotInstanceOf(Outcome.Rejected.class);
+        one.gateway.propose(CALL, command);
     }
 
     @Test
@@ -192,19 +187,12 @@ class BootstrapTest {
 
     private static List<Seat> seats(TestNode one) {
         var all = new Seats.Filter("", "", Optional.empty(), Optional.empty(), false, List.of(), false);
-        return ok(one.useCases.seats().find(CALL, all, "", "")).stream()
+        return one.useCases.seats().find(CALL, all, "", "").stream()
                 .map(Seats.SeatView::seat)
                 .toList();
     }
 
     private static String clusterId(TestNode one) {
-        return ok(one.upkeep.cluster().status(CALL, false)).clusterId();
-    }
-
-    private static <T> T ok(CompletableFuture<Result<T>> result) {
-        return switch (result.join()) {
-            case Result.Ok<T> ok -> ok.value();
-            case Result.Failed<T> failed -> throw new AssertionError(failed.failure());
-        };
+        return one.upkeep.cluster().status(CALL, false).clusterId();
     }
 }

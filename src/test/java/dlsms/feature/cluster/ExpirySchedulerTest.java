@@ -60,9 +60,11 @@ class ExpirySchedulerTest {
             new SplittableRandom(1));
     private final Gateway gateway = new Gateway(node, machine);
     private final ExpiryScheduler sweeper = new ExpiryScheduler(gateway);
+    private final Thread sweep = Thread.ofPlatform().daemon().unstarted(sweeper::expireIfDue);
 
     @AfterEach
     void close() {
+        sweep.interrupt();
         sweeper.close();
         gateway.close();
     }
@@ -70,7 +72,7 @@ class ExpirySchedulerTest {
     @Test
     void confirmedLeaderExpiresOverdueReservations() {
         createOverdueReservation();
-        sweeper.expireIfDue();
+        startSweep();
         await().until(() -> {
             confirm();
             return machine.state()
@@ -84,10 +86,10 @@ class ExpirySchedulerTest {
     }
 
     @Test
-    void unconfirmedLeaderProposesNothing() {
+    void unconfirmedLeaderProposesNothing() throws InterruptedException {
         createOverdueReservation();
         long last = node.status().last().index();
-        sweeper.expireIfDue();
+        startSweep();
         for (int i = 0; i < 5; i++) {
             node.advance();
         }
@@ -100,9 +102,16 @@ class ExpirySchedulerTest {
         node.receive(N2, new Message.ReadGranted(term + 1, 1, last));
         for (int i = 0; i < 5; i++) {
             node.advance();
+            sweep.join(100); // time to propose, if it wrongly does
         }
         assertThat(node.status().last().index()).isEqualTo(last);
         assertThat(sent.forwarded).isZero();
+    }
+
+    /** Returns when the sweep waits for the node, which only this thread advances. */
+    private void startSweep() {
+        sweep.start();
+        await().until(() -> sweep.getState() == Thread.State.WAITING);
     }
 
     private void createOverdueReservation() {

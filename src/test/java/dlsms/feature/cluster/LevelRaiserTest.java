@@ -6,11 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dlsms.core.model.UpgradeHold;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.engine.port.Deadline;
 import dlsms.engine.port.StateReport;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,10 +49,7 @@ class LevelRaiserTest {
 
     private void operation(String text) {
         var command = new LibraryCommand.Operation(text, "test");
-        assertThat(node.gateway
-                        .propose(Call.bySystem("", Duration.ofSeconds(10)), command, CommandAnswer::outcome)
-                        .join())
-                .isInstanceOf(Result.Ok.class);
+        node.gateway.propose(Call.bySystem("", Duration.ofSeconds(10)), command);
     }
 
     /** Polls often enough for a raise to happen. Any raise would be in the log before the last probe. */

@@ -86,9 +86,6 @@ class OperatorPagesTest {
     }
 
     private void propose(MessagingCommand command) {
-        node.testNode
-                .gateway
-                .propose(Call.bySystem("", Duration.ofMinutes(1)), command, answer -> answer)
-                .join();
+        node.testNode.gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), command);
     }
 }

@@ -1,5 +1,6 @@
 package dlsms.feature.cluster;
 
+import static dlsms.service.UseCaseCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -14,13 +15,11 @@ import dlsms.core.model.value.Times;
 import dlsms.core.model.value.UserId;
 import dlsms.service.Call;
 import dlsms.service.Failure;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,39 +56,39 @@ class OperatorsTest {
 
     @Test
     void memberCanBeAddedAsALearnerAndRemoved() {
-        var added = ok(members().add(by(STAFF), "n4", "far.example:7000"));
+        var added = members().add(by(STAFF), "n4", "far.example:7000");
         assertThat(added.members())
                 .extracting(Members.Member::id, Members.Member::role, Members.Member::address)
                 .contains(tuple("n4", "learner", "far.example:7000"));
         assertThat(added.committed()).isTrue();
         assertThat(added.leader()).isEqualTo("n1");
-        var removed = ok(members().remove(by(STAFF), "n4"));
+        var removed = members().remove(by(STAFF), "n4");
         assertThat(removed.members()).extracting(Members.Member::id).containsExactly("n1");
-        await().until(() -> ok(members().list()).equals(removed));
-        var status = ok(one.upkeep.cluster().status(by(STAFF), false));
+        await().until(() -> members().list().equals(removed));
+        var status = one.upkeep.cluster().status(by(STAFF), false);
         assertThat(status.members()).isEqualTo(removed.members());
         assertThat(status.disk().health()).isEqualTo("good");
     }
 
     @Test
     void impossibleMemberChangesAreRefusedWithAReason() {
-        assertThat(failure(members().add(by(STAFF), "n1", "far.example:7000")))
+        assertThat(failure(() -> members().add(by(STAFF), "n1", "far.example:7000")))
                 .isInstanceOfSatisfying(
                         Failure.NotNow.class, not -> assertThat(not.why()).contains("n1"));
-        assertThat(failure(members().promote(by(STAFF), "n9"))).isInstanceOf(Failure.NotNow.class);
-        assertThat(failure(members().remove(by(STAFF), "n9"))).isInstanceOf(Failure.NotNow.class);
+        assertThat(failure(() -> members().promote(by(STAFF), "n9"))).isInstanceOf(Failure.NotNow.class);
+        assertThat(failure(() -> members().remove(by(STAFF), "n9"))).isInstanceOf(Failure.NotNow.class);
     }
 
     @Test
     void invalidMemberIdsAndAddressesAreRefused() {
         for (String name : List.of("", "a b", "x".repeat(33), "ü", "n1\n")) {
-            assertThat(failure(members().add(by(STAFF), name, "far.example:7000")))
+            assertThat(failure(() -> members().add(by(STAFF), name, "far.example:7000")))
                     .isInstanceOfSatisfying(
                             Failure.Invalid.class,
                             bad -> assertThat(bad.field()).isEqualTo("id"));
         }
         for (String address : List.of("", "far", "far:", ":7", "far:0", "far:65536", "far:123456", "f r:7", "far:7 ")) {
-            assertThat(failure(members().add(by(STAFF), "n4", address)))
+            assertThat(failure(() -> members().add(by(STAFF), "n4", address)))
                     .isInstanceOfSatisfying(
                             Failure.Invalid.class,
                             bad -> assertThat(bad.field()).isEqualTo("address"));
@@ -99,60 +98,63 @@ class OperatorsTest {
     @Test
     void nonLeaderRefusesMemberChanges() {
         try (var lonely = TestNode.withoutQuorum(folder.resolve("lonely"))) {
-            assertThat(failure(lonely.upkeep.members().remove(by(STAFF), "n2"))).isEqualTo(new Failure.NotLeader(""));
-            assertThat(ok(lonely.upkeep.members().list()).members()).hasSize(3);
+            assertThat(failure(() -> lonely.upkeep.members().remove(by(STAFF), "n2")))
+                    .isEqualTo(new Failure.NotLeader(""));
+            assertThat(lonely.upkeep.members().list().members()).hasSize(3);
         }
     }
 
     @Test
     void historyIsKeptUntilRetentionIsSetAndThenDeletedAutomatically() {
-        ReservationId id = ok(reserve(60, 120)).id();
-        ok(one.useCases.reservations().cancel(by(ALICE), id));
-        assertThat(ok(retentions().historyDays(by(STAFF)))).isZero();
-        assertThat(ok(retentions().setHistoryDays(by(STAFF), 2))).isEqualTo(2);
-        assertThat(ok(retentions().historyDays(by(STAFF)))).isEqualTo(2);
-        assertThat(ok(one.upkeep.cluster().status(by(STAFF), false)).state().retentionDays())
+        ReservationId id = reserve(60, 120).id();
+        one.useCases.reservations().cancel(by(ALICE), id);
+        assertThat(retentions().historyDays(by(STAFF))).isZero();
+        assertThat(retentions().setHistoryDays(by(STAFF), 2)).isEqualTo(2);
+        assertThat(retentions().historyDays(by(STAFF))).isEqualTo(2);
+        assertThat(one.upkeep.cluster().status(by(STAFF), false).state().retentionDays())
                 .isEqualTo(2);
         one.clock.advance(Duration.ofDays(3));
-        await().until(() -> one.useCases.reservations().get(by(STAFF), id).join() instanceof Result.Failed);
-        assertThat(failure(one.useCases.reservations().get(by(STAFF), id)))
-                .isEqualTo(new Failure.Rejected(Refusal.RESERVATION_UNKNOWN.rejected()));
-        assertThat(ok(one.useCases.reservations().listForUser(by(STAFF), ALICE.user(), "", false)))
+        await().untilAsserted(() -> assertThat(
+                        failure(() -> one.useCases.reservations().get(by(STAFF), id)))
+                .isEqualTo(new Failure.Rejected(Refusal.RESERVATION_UNKNOWN.rejected())));
+        assertThat(one.useCases.reservations().listForUser(by(STAFF), ALICE.user(), "", false))
                 .isEmpty();
     }
 
     @Test
     void outOfRangeRetentionIsRefused() {
         for (int days : List.of(-1, RetentionSettings.DAYS_MAX + 1, Integer.MIN_VALUE)) {
-            assertThat(failure(retentions().setHistoryDays(by(STAFF), days)))
+            assertThat(failure(() -> retentions().setHistoryDays(by(STAFF), days)))
                     .isInstanceOfSatisfying(
                             Failure.Invalid.class,
                             bad -> assertThat(bad.field()).isEqualTo("days"));
         }
-        assertThat(ok(retentions().setHistoryDays(by(STAFF), RetentionSettings.DAYS_MAX)))
+        assertThat(retentions().setHistoryDays(by(STAFF), RetentionSettings.DAYS_MAX))
                 .isEqualTo(36_500);
-        assertThat(ok(retentions().setHistoryDays(by(STAFF), 0))).isZero();
+        assertThat(retentions().setHistoryDays(by(STAFF), 0)).isZero();
     }
 
     /** Nothing is undone, and the state's time stands still until the clock catches up. */
     @Test
     void backwardClockJumpDoesNotMoveStateTimeBack() {
         one.clock.advance(Duration.ofHours(1));
-        Reservation made = ok(reserve(1, 60));
+        Reservation made = reserve(1, 60);
         Instant seen = one.gateway.now();
         one.clock.advance(Duration.ofHours(-2));
-        ok(one.upkeep.probe().submit(by(STAFF), "after the jump", ""));
+        one.upkeep.probe().submit(by(STAFF), "after the jump", "");
         assertThat(one.gateway.now()).isAfterOrEqualTo(made.created());
         assertThat(one.gateway.now()).isBefore(seen.plus(Duration.ofMinutes(1)));
-        ReservationId next = ok(reserve(180, 240)).id();
-        assertThat(ok(one.useCases.reservations().get(by(STAFF), next))
+        ReservationId next = reserve(180, 240).id();
+        assertThat(one.useCases
+                        .reservations()
+                        .get(by(STAFF), next)
                         .reservation()
                         .created())
                 .isAfterOrEqualTo(made.created());
         assertThat(one.node().isLeader()).isTrue();
     }
 
-    private CompletableFuture<Result<Reservation>> reserve(int fromMinute, int toMinute) {
+    private Reservation reserve(int fromMinute, int toMinute) {
         Instant now = one.gateway.now();
         return one.useCases
                 .reservations()
@@ -166,19 +168,5 @@ class OperatorsTest {
 
     private static Call by(Actor actor) {
         return new Call(actor, "", Duration.ofSeconds(20), Call.Freshness.LINEARIZABLE);
-    }
-
-    private static <T> T ok(CompletableFuture<Result<T>> result) {
-        return switch (result.join()) {
-            case Result.Ok<T> ok -> ok.value();
-            case Result.Failed<T> failed -> throw new AssertionError(failed.failure());
-        };
-    }
-
-    private static <T> Failure failure(CompletableFuture<Result<T>> result) {
-        return switch (result.join()) {
-            case Result.Ok<T> ok -> throw new AssertionError("succeeded: " + ok.value());
-            case Result.Failed<T> failed -> failed.failure();
-        };
     }
 }

@@ -1,24 +1,19 @@
 package dlsms.feature.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dlsms.core.model.Outcome;
+import dlsms.core.model.Actor;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.rules.Library;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.settings.TimeZones;
 import dlsms.integration.auth.FastPasswords;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -31,13 +26,12 @@ public final class SampleDataLoader {
 
     public static void addMissing(Gateway gateway) {
         List<SampleData.MissingRecord> missing =
-                valueOf(gateway.read(call(), state -> SampleData.findMissing(state, FastPasswords.SAMPLE_HASH)));
+                gateway.read(call(), state -> SampleData.findMissing(state, FastPasswords.SAMPLE_HASH));
         Stream<LibraryCommand> settings = missing.isEmpty() ? Stream.empty() : settings(gateway.now());
-        List<CompletableFuture<Result<Outcome>>> answers = Stream.concat(
-                        missing.stream().map(SampleData.MissingRecord::command), settings)
-                .map(command -> gateway.propose(call(), command, CommandAnswer::outcome))
-                .toList();
-        answers.forEach(answer -> assertThat(valueOf(answer)).isNotInstanceOf(Outcome.Rejected.class));
+        Stream.concat(missing.stream().map(SampleData.MissingRecord::command), settings)
+                .map(command -> PipelinedWrites.propose(gateway, Actor.SYSTEM, command))
+                .toList()
+                .forEach(PipelinedWrites::awaitAccepted);
     }
 
     /** Like a trial's branches, the library has a time zone and lets one student hold many seats. */
@@ -51,12 +45,5 @@ public final class SampleDataLoader {
 
     private static Call call() {
         return Call.bySystem("", Duration.ofMinutes(1));
-    }
-
-    private static <T> T valueOf(CompletableFuture<Result<T>> answer) {
-        return switch (answer.join()) {
-            case Result.Ok<T> ok -> ok.value();
-            case Result.Failed<T> failed -> throw new IllegalStateException("no sample data: " + failed);
-        };
     }
 }

@@ -5,14 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.OpeningHours;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Role;
 import dlsms.feature.settings.TimeZones;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,16 +45,11 @@ class SampleRulesTest {
     }
 
     private <T> T read(Function<LibraryState, T> look) {
-        return node.gateway.read(call(), look::apply).join() instanceof Result.Ok<T>(T found, var ignored)
-                ? found
-                : null;
+        return node.gateway.read(call(), look);
     }
 
     private void does(LibraryCommand command) {
-        assertThat(node.gateway
-                        .propose(call(), command, Outcome.class, outcome -> outcome)
-                        .join())
-                .isInstanceOf(Result.Ok.class);
+        node.gateway.propose(call(), command);
     }
 
     @Test

@@ -74,10 +74,7 @@ class RemediesTest {
     @Test
     void commandReleasesTheUpgrade() throws IOException {
         var hold = new LibraryCommand.Operation(UpgradeHold.HOLD, "test");
-        node.testNode
-                .gateway
-                .propose(Call.bySystem("", Duration.ofMinutes(1)), hold, answer -> answer)
-                .join();
+        node.testNode.gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), hold);
 
         follow(awaitFinding("nodes"));
 

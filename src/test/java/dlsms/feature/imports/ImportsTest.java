@@ -10,7 +10,6 @@ import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
 import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
@@ -43,10 +42,8 @@ class ImportsTest {
 
     private ImportReport take(Imports.Kind kind, byte[] file, boolean previewOnly) {
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        var result = one.imports
-                .importFile(call, kind, new Upload(ByteString.copyFrom(file), ""), Choices.NONE.toOptions(previewOnly))
-                .join();
-        return ((Result.Ok<ImportReport>) result).value();
+        return one.imports.importFile(
+                call, kind, new Upload(ByteString.copyFrom(file), ""), Choices.NONE.toOptions(previewOnly));
     }
 
     private static byte[] bytes(String text) {
@@ -62,7 +59,7 @@ class ImportsTest {
                         .details())
                 .isEqualTo("note:  → Cold, but near the door");
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        byte[] file = ((Result.Ok<byte[]>) one.exports.seats(call, false).join()).value();
+        byte[] file = one.exports.seats(call, false);
         assertThat(new String(file, StandardCharsets.UTF_8)).contains("Cold, but near the door");
     }
 
@@ -81,7 +78,7 @@ class ImportsTest {
                 .isEqualTo("closed_from:  → 2030-03-01 08:00, closed_until:  → 2030-03-03 00:00,"
                         + " closed_reason:  → Painters" + ", closed_zone:  → UTC");
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        byte[] file = ((Result.Ok<byte[]>) one.exports.seats(call, false).join()).value();
+        byte[] file = one.exports.seats(call, false);
         assertThat(new String(file, StandardCharsets.UTF_8)).contains("2030-03-01 08:00");
         assertThat(take(Imports.Kind.SEATS, file, true).counts().changed()).isZero();
     }
@@ -125,15 +122,11 @@ class ImportsTest {
     void repeatedImportRequestReturnsTheSameReport() {
         var call = new Call(STAFF, "one request", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var upload = new Upload(ByteString.copyFromUtf8("id,name\nN1,Ann\nN2,Ben\n"), "");
-        var first = (Result.Ok<ImportReport>) one.imports
-                .importFile(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT)
-                .join();
-        var second = (Result.Ok<ImportReport>) one.imports
-                .importFile(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT)
-                .join();
-        assertThat(first.value().codes()).hasSize(2);
-        assertThat(second.value()).isEqualTo(first.value());
-        assertThat(second.basis().replayed()).isTrue();
+        var first = one.imports.importFile(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT);
+        var second = one.imports.importFile(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT);
+        assertThat(first.codes()).hasSize(2);
+        assertThat(second).isEqualTo(first);
+        assertThat(call.basis().isReplayed()).isTrue();
     }
 
     @Test
@@ -184,7 +177,7 @@ class ImportsTest {
         take(Imports.Kind.SEATS, bytes(closed), false);
 
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        byte[] file = ((Result.Ok<byte[]>) one.exports.seats(call, false).join()).value();
+        byte[] file = one.exports.seats(call, false);
         assertThat(new String(file, StandardCharsets.UTF_8)).contains("2030-03-01 00:00,,Works");
         assertThat(take(Imports.Kind.SEATS, file, true).changes()).isEmpty();
     }
@@ -273,10 +266,9 @@ class ImportsTest {
         for (Imports.Kind kind : List.of(Imports.Kind.PEOPLE, Imports.Kind.SEATS)) {
             for (boolean excel : List.of(true, false)) {
                 var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-                var file = (Result.Ok<byte[]>)
-                        (kind == Imports.Kind.PEOPLE ? one.exports.people(call, excel) : one.exports.seats(call, excel))
-                                .join();
-                ImportReport report = take(kind, file.value(), false);
+                byte[] file =
+                        kind == Imports.Kind.PEOPLE ? one.exports.people(call, excel) : one.exports.seats(call, excel);
+                ImportReport report = take(kind, file, false);
                 assertThat(report.problems()).isEmpty();
                 assertThat(report.counts().added() + report.counts().changed()).isZero();
                 assertThat(report.counts().unchanged()).isPositive();

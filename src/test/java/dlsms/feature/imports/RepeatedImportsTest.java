@@ -101,11 +101,11 @@ class RepeatedImportsTest extends ReservationImportFixture {
                 + row(2, -300, -240, "confirmed")
                 + row(3, -420, -360, "confirmed");
         take(table, false);
-        ok(propose(ALICE, new LibraryCommand.Cancel(new ReservationId(1))));
-        ok(propose(
+        propose(ALICE, new LibraryCommand.Cancel(new ReservationId(1)));
+        propose(
                 ALICE,
-                new LibraryCommand.Move(new ReservationId(2), new SeatId(6), Optional.empty(), Optional.empty())));
-        ok(propose(ALICE, new LibraryCommand.ChangeEnd(new ReservationId(3), ago(-450))));
+                new LibraryCommand.Move(new ReservationId(2), new SeatId(6), Optional.empty(), Optional.empty()));
+        propose(ALICE, new LibraryCommand.ChangeEnd(new ReservationId(3), ago(-450)));
         List<Reservation> before = stored();
 
         choices = new Choices(false, true);
@@ -116,7 +116,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     @Test
     void correctionKeepsThePartySizeThatWasSetHere() {
         take(TITLES + row(1, -180, -120, "confirmed"), false);
-        ok(propose(STAFF, new PartyCommand.ChangeParty(new ReservationId(1), new PartyRequest(3, List.of()))));
+        propose(STAFF, new PartyCommand.ChangeParty(new ReservationId(1), new PartyRequest(3, List.of())));
         String corrected = TITLES + row(1, -210, -120, "confirmed");
 
         assertThat(take(corrected, false).counts().changed()).isOne();
@@ -149,7 +149,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     void reservationThatPassesAfterARehearsalIsNoNoShowAndCanBeCorrected() {
         take(TITLES + row(1, -180, -120, "confirmed"), false);
         one.clock.advance(Duration.ofHours(4));
-        await().until(() -> ok(propose(STAFF, new LibraryCommand.Tick())) != null
+        await().until(() -> propose(STAFF, new LibraryCommand.Tick()) != null
                 && !stored().getFirst().status().isOpen());
         assertThat(stored()).extracting(Reservation::status).containsExactly(Reservation.Status.COMPLETED);
 
@@ -184,22 +184,22 @@ class RepeatedImportsTest extends ReservationImportFixture {
     void onlyAMoveByTheUserEndsTheExemptionFromCheckingIn() {
         String table = TITLES + row(1, -180, -120, "confirmed");
         take(table, false);
-        ok(propose(
+        propose(
                 STAFF,
                 new LibraryCommand.ChangeSeat(
                         new SeatId(1),
                         SeatChange.builder().maintenance(true).build(),
-                        LibraryCommand.WhenReserved.MOVE)));
-        ok(propose(
+                        LibraryCommand.WhenReserved.MOVE));
+        propose(
                 STAFF,
-                new LibraryCommand.Move(new ReservationId(2), new SeatId(30), Optional.empty(), Optional.empty())));
+                new LibraryCommand.Move(new ReservationId(2), new SeatId(30), Optional.empty(), Optional.empty()));
         assertThat(take(table + row(30, -200, -120, "confirmed"), false)
                         .review()
                         .leftOut())
                 .isEqualTo(2);
-        ok(propose(
+        propose(
                 ALICE,
-                new LibraryCommand.Move(new ReservationId(3), new SeatId(6), Optional.empty(), Optional.empty())));
+                new LibraryCommand.Move(new ReservationId(3), new SeatId(6), Optional.empty(), Optional.empty()));
 
         assertThat(stored()).extracting(each -> each.details().noCheckIn()).containsExactly(true, true, true, false);
     }

@@ -1,7 +1,6 @@
 package dlsms.feature.imports;
 
 import static dlsms.feature.imports.reservations.ReservationImportFixture.STAFF;
-import static dlsms.feature.imports.reservations.ReservationImportFixture.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -106,10 +105,7 @@ class SkippedRowsPageTest {
     /** Exports without HTTP, which allows only a minute: a busy machine can need longer for the large history. */
     private List<String> exportedReservations() {
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        byte[] file = ok(node.testNode
-                .exports
-                .reservations(call, ok(ReservationExport.Days.of("", "")), false)
-                .join());
+        byte[] file = node.testNode.exports.reservations(call, ReservationExport.Days.of("", ""), false);
         return new String(file, StandardCharsets.UTF_8).lines().skip(1).toList();
     }
 

@@ -8,13 +8,11 @@ import com.google.gson.JsonObject;
 import dlsms.core.lot.DrawOrder;
 import dlsms.core.lot.Ticket;
 import dlsms.core.model.Outcome;
-import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Role;
 import dlsms.engine.hash.Sha256;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,13 +48,9 @@ public final class AllocationFixture {
         var register = new LibraryCommand.Register(id, name, "", role);
         return node.testNode
                 .gateway
-                .propose(
-                        Call.bySystem("", Duration.ofSeconds(20)),
-                        register,
-                        Outcome.Registered.class,
-                        Outcome.Registered::user)
-                .thenApply(result -> ((Result.Ok<User>) result).value().number())
-                .join();
+                .propose(Call.bySystem("", Duration.ofSeconds(20)), register, Outcome.Registered.class)
+                .user()
+                .number();
     }
 
     /** Returns the account of the first or the second member of staff. */

@@ -2,7 +2,7 @@ package dlsms.feature.loans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.service.Result;
+import dlsms.service.UseCaseCalls;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,11 @@ import org.junit.jupiter.api.Test;
 class LabelRangesTest {
 
     private static List<String> read(String typed) {
-        return ((Result.Ok<List<String>>) LabelRanges.parse(typed)).value();
+        return LabelRanges.parse(typed);
+    }
+
+    private static String problem(String typed) {
+        return UseCaseCalls.failure(() -> LabelRanges.parse(typed)).toString();
     }
 
     @Test
@@ -25,12 +29,12 @@ class LabelRangesTest {
 
     @Test
     void invalidRangeIsRefusedWithAnExplanation() {
-        assertThat(LabelRanges.parse("20-1").toString()).contains("runs backwards");
-        assertThat(LabelRanges.parse("1-999999").toString()).contains("allocationPlacesMax");
-        assertThat(LabelRanges.parse("x".repeat(81)).toString()).contains("longer than 80");
-        assertThat(LabelRanges.parse("Graduate Research Carrel 101 - Graduate Research Carrel 103")
+        assertThat(problem("20-1")).contains("runs backwards");
+        assertThat(problem("1-999999")).contains("allocationPlacesMax");
+        assertThat(problem("x".repeat(81))).contains("longer than 80");
+        assertThat(read("Graduate Research Carrel 101 - Graduate Research Carrel 103")
                         .toString())
                 .contains("Carrel 102");
-        assertThat(LabelRanges.parse("A1-B20").toString()).contains("no range");
+        assertThat(problem("A1-B20")).contains("no range");
     }
 }

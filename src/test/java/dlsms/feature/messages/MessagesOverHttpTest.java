@@ -10,14 +10,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.PushSubscription;
-import dlsms.core.model.User;
 import dlsms.core.model.value.UserId;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import dlsms.integration.auth.ActionLink.Action;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -126,11 +124,9 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
 
     private List<PushSubscription> browsers() {
         var call = Call.bySystem("", Duration.ofSeconds(20));
-        var read = node.testNode
-                .gateway
-                .read(call, state -> state.user(new UserId(BOB)).orElseThrow())
-                .join();
-        return ((Result.Ok<User>) read).value().details().subscriptions();
+        var read = node.testNode.gateway.read(
+                call, state -> state.user(new UserId(BOB)).orElseThrow());
+        return read.details().subscriptions();
     }
 
     @Test

@@ -4,11 +4,8 @@ import dlsms.core.model.PushSubscription;
 import dlsms.core.model.User;
 import dlsms.feature.messages.push.NotificationSender;
 import dlsms.service.Failure;
-import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A fake sender that records the endpoints of test notifications. */
@@ -32,8 +29,7 @@ public final class RecordingNotificationSender implements NotificationSender {
     }
 
     @Override
-    public CompletableFuture<Result<Inputs.Success>> sendTest(User reader) {
+    public void sendTest(User reader) {
         reader.details().subscriptions().forEach(each -> endpoints.add(each.endpoint()));
-        return CompletableFuture.completedFuture(Result.ok(new Inputs.Success()));
     }
 }

@@ -14,7 +14,6 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -186,8 +185,7 @@ class NotificationsTest {
         var slow = new SlowListener();
         var alice = new Actor(new UserId(ALICE), Role.STUDENT, "Alice Johnson");
         var call = new Call(alice, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-        var begun = node.testNode.useCases.notices().listen(call, "", slow).join();
-        try (var listening = ((Result.Ok<NoticeFeed.Subscription>) begun).value()) {
+        try (var listening = node.testNode.useCases.notices().listen(call, "", slow)) {
             free(5);
             free(4);
             for (SeatId next : List.of(new SeatId(5), new SeatId(4))) {

@@ -13,7 +13,6 @@ import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Readiness;
-import dlsms.service.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -184,14 +183,13 @@ class OverviewTest extends SingleNodeTestBase {
     private PlaceView viewOf(Overviews overviews, int number) {
         Call call = Call.bySystem("", Duration.ofMinutes(1));
         var id = new UserId(number);
-        var user = (Result.Ok<User>) node.testNode
-                .gateway
-                .read(call, state -> state.user(id).orElseThrow())
-                .join();
+        User user = node.testNode.gateway.read(call, state -> state.user(id).orElseThrow());
         var query = new Overviews.Query(Scope.ALL, false, false);
-        var found = (Result.Ok<Overviews.OverviewData>)
-                overviews.load(call.withActor(user.value()), id, query).join();
-        return found.value().snapshot().place().orElseThrow();
+        return overviews
+                .load(call.withActor(user), id, query)
+                .snapshot()
+                .place()
+                .orElseThrow();
     }
 
     @Test

@@ -27,7 +27,6 @@ import dlsms.integration.projection.PostgresUrl;
 import dlsms.pages.Librarian;
 import dlsms.servers.RealPostgres;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.nio.file.Files;
@@ -114,20 +113,18 @@ class MyDataTest {
         String browser = "{'endpoint':'%sprivate-path','p256dh':'private-key','auth':'private-auth'}";
         lane.postAs(
                 ALICE, "/v1/users/me/pushSubscriptions", browser.formatted(RecordingNotificationSender.PUSH_SERVICE));
-        String hash = ok(node.testNode
-                        .gateway
-                        .read(system(), state -> state.user(new UserId(ALICE)))
-                        .join())
+        String hash = node.testNode
+                .gateway
+                .read(system(), state -> state.user(new UserId(ALICE)))
                 .orElseThrow()
                 .passwordHash();
         var identity = new ExternalIdentity("https://login.uni.example", "a-4711");
         propose(new LibraryCommand.LinkPerson(identity, "S2021001", "Alice", UserChange.NONE, hash));
         for (int user : List.of(ALICE, CHARLIE)) {
-            PersonalNotice notice = ok(node.testNode
-                            .useCases
-                            .noticeList()
-                            .list(system(), new UserId(user))
-                            .join())
+            PersonalNotice notice = node.testNode
+                    .useCases
+                    .noticeList()
+                    .list(system(), new UserId(user))
                     .getFirst();
             var mail = new QueuedMessage(
                     "m" + user, MessageChannel.MAIL, "", notice, notice.time().plusSeconds(9_000));
@@ -140,12 +137,7 @@ class MyDataTest {
     }
 
     private static void propose(LibraryCommand command) {
-        ok(node.testNode.gateway.propose(system(), command, answer -> true).join());
-    }
-
-    private static <T> T ok(Result<T> result) {
-        assertThat(result).isInstanceOf(Result.Ok.class);
-        return ((Result.Ok<T>) result).value();
+        node.testNode.gateway.propose(system(), command);
     }
 
     private static void change(int user, String body) {

@@ -9,8 +9,8 @@ import dlsms.integration.cache.CacheSettings;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.servers.RealRedis;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
+import dlsms.service.UseCaseCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ public final class CacheBench implements Runnable {
             String branch = "Branch of " + seats;
             for (int i = 0; i < seats; i++) {
                 var seat = new LibraryCommand.AddSeat(branch, "Area " + i / 25, i % 2 == 0, i % 3 == 0, false);
-                value(node.useCases.seats().add(call(), seat).join());
+                node.useCases.seats().add(call(), seat);
             }
             for (int clients : new int[] {1, 64}) {
                 load(node, branch, clients, warmup);
@@ -125,10 +125,11 @@ public final class CacheBench implements Runnable {
         while (System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(seconds)) {
             free.acquireUninterruptibly();
             long sent = System.nanoTime();
-            node.useCases.seats().find(call(), filter, FROM, UNTIL).whenComplete((result, error) -> {
-                recorder.recordValue(System.nanoTime() - sent);
-                free.release();
-            });
+            UseCaseCalls.start(() -> node.useCases.seats().find(call(), filter, FROM, UNTIL))
+                    .whenComplete((result, error) -> {
+                        recorder.recordValue(System.nanoTime() - sent);
+                        free.release();
+                    });
         }
         free.acquireUninterruptibly(clients);
         return new Measured(recorder, Duration.ofNanos(System.nanoTime() - begun), cpu().minus(cpu));
@@ -152,12 +153,5 @@ public final class CacheBench implements Runnable {
 
     private static Call call() {
         return new Call(STAFF, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-    }
-
-    private static <T> T value(Result<T> result) {
-        return switch (result) {
-            case Result.Ok<T> ok -> ok.value();
-            case Result.Failed<T> failed -> throw new IllegalStateException(failed.toString());
-        };
     }
 }

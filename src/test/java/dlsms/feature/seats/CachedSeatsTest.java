@@ -15,8 +15,9 @@ import dlsms.integration.cache.CacheSettings;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.servers.RealRedis;
 import dlsms.service.Call;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.TestNode;
+import dlsms.service.UseCaseCalls;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -121,7 +121,7 @@ class CachedSeatsTest {
     void addingASeatUpdatesTheCachedBranchList() {
         assertThat(branches()).isEqualTo(branches());
         var command = new LibraryCommand.AddSeat("Attic", "Under the roof", true, true, false);
-        ok(one.useCases.seats().add(call(), command));
+        one.useCases.seats().add(call(), command);
 
         assertThat(branches()).extracting(Seats.Branch::name).contains("Attic");
     }
@@ -132,14 +132,14 @@ class CachedSeatsTest {
         var filter =
                 new Seats.Filter("x".repeat(100_000), "", Optional.empty(), Optional.empty(), false, List.of(), false);
 
-        assertThat(ok(one.useCases.seats().find(call(), filter, "", ""))).isEmpty();
+        assertThat(one.useCases.seats().find(call(), filter, "", "")).isEmpty();
         assertThat(one.cache().statistics().localBytes()).isEqualTo(before);
     }
 
     @Test
     void equivalentTimeFormatsShareOneCacheEntry() {
-        ok(one.useCases.seats().find(call(), ALL, "2030-01-01 10:00", "2030-01-01T12:00:00Z"));
-        ok(one.useCases.seats().find(call(), ALL, "2030-01-01T11:00:00.000+01:00", "2030-01-01 12:00:00"));
+        one.useCases.seats().find(call(), ALL, "2030-01-01 10:00", "2030-01-01T12:00:00Z");
+        one.useCases.seats().find(call(), ALL, "2030-01-01T11:00:00.000+01:00", "2030-01-01 12:00:00");
 
         assertThat(one.cache().statistics().localHits()).isEqualTo(1);
     }
@@ -152,7 +152,8 @@ class CachedSeatsTest {
             var waiting = Stream.iterate(1, hour -> hour + 1)
                     .limit(50)
                     .map(hour -> tomorrow.plus(Duration.ofHours(hour)))
-                    .map(end -> one.useCases.seats().find(call(), ALL, Times.format(tomorrow), Times.format(end)))
+                    .map(end -> UseCaseCalls.start(
+                            () -> one.useCases.seats().find(call(), ALL, Times.format(tomorrow), Times.format(end))))
                     .toList();
             Reservation made = reserve(SEAT, tomorrow).orElseThrow();
 
@@ -168,11 +169,13 @@ class CachedSeatsTest {
         String to = start.map(moment -> Times.format(moment.plus(Duration.ofHours(1))))
                 .orElse("");
         // The two queries run at slightly different times and may differ for that reason, so try three times.
-        assertThat(Stream.generate(() -> ok(one.useCases.seats().find(call(), filter, from, to))
-                                .equals(ok(plain.find(call(), filter, from, to))))
+        assertThat(Stream.generate(() -> one.useCases
+                                .seats()
+                                .find(call(), filter, from, to)
+                                .equals(plain.find(call(), filter, from, to)))
                         .limit(3))
                 .contains(true);
-        assertThat(branches()).isEqualTo(ok(plain.branches(call())));
+        assertThat(branches()).isEqualTo(plain.branches(call()));
     }
 
     private static Seats.Filter filter(Random random) {
@@ -192,31 +195,24 @@ class CachedSeatsTest {
 
     private Optional<Reservation> reserve(SeatId seat, Instant start) {
         String end = Times.format(start.plus(Duration.ofHours(1)));
-        return switch (one.useCases
-                .reservations()
-                .reserve(call(), new UserId(1 + seat.value() % 10), seat, Times.format(start), end)
-                .join()) {
-            case Result.Ok<Reservation> made -> Optional.of(made.value());
-            case Result.Failed<Reservation> refused -> Optional.empty();
-        };
+        try {
+            return Optional.of(one.useCases
+                    .reservations()
+                    .reserve(call(), new UserId(1 + seat.value() % 10), seat, Times.format(start), end));
+        } catch (FailureException _) {
+            return Optional.empty();
+        }
     }
 
     private List<Seats.SeatView> find(Seats.Filter filter) {
-        return ok(one.useCases.seats().find(call(), filter, "", ""));
+        return one.useCases.seats().find(call(), filter, "", "");
     }
 
     private List<Seats.Branch> branches() {
-        return ok(one.useCases.seats().branches(call()));
+        return one.useCases.seats().branches(call());
     }
 
     private static Call call() {
         return new Call(STAFF, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-    }
-
-    private static <T> T ok(CompletableFuture<Result<T>> result) {
-        return switch (result.join()) {
-            case Result.Ok<T> ok -> ok.value();
-            case Result.Failed<T> failed -> throw new AssertionError(failed.failure());
-        };
     }
 }

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.http.SingleNodeTestBase;
+import dlsms.service.UseCaseCalls;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -183,7 +184,8 @@ class LiveSeatsTest extends SingleNodeTestBase {
     }
 
     private CompletableFuture<SeatFeed.Watch> join(SeatFeed.Watcher watcher) {
-        return node.feed.watch("Main Library", node.testNode.gateway.appliedIndex(), 0, watcher);
+        long index = node.testNode.gateway.appliedIndex();
+        return UseCaseCalls.start(() -> node.feed.watch("Main Library", index, 0, watcher));
     }
 
     @Test
@@ -204,6 +206,7 @@ class LiveSeatsTest extends SingleNodeTestBase {
     /** Blocks the feed's thread until the returned future is completed. */
     private CompletableFuture<Void> holdFeed() {
         var held = new CompletableFuture<Void>();
+        var holding = new CompletableFuture<Void>();
         join(new SeatFeed.Watcher() {
             @Override
             public boolean isReady() {
@@ -212,9 +215,11 @@ class LiveSeatsTest extends SingleNodeTestBase {
 
             @Override
             public void onChange(SeatFeed.Change change) {
+                holding.complete(null);
                 held.join();
             }
         });
+        holding.join();
         return held;
     }
 

@@ -78,10 +78,7 @@ class PicturesOverHttpTest extends SingleNodeTestBase {
                 new Picture.File(hash, file.length, 1, 1), new Picture.Content("image/svg+xml", ByteBuffer.wrap(file)));
         var command = new LibraryCommand.SetPicture(
                 Scope.ALL, Optional.of(new SeatId(1)), new Picture.Change(Optional.of(stored), new TreeMap<>()));
-        node.testNode
-                .gateway
-                .change(Call.bySystem("", Duration.ofMinutes(1)), command, Seat.class)
-                .join();
+        node.testNode.gateway.change(Call.bySystem("", Duration.ofMinutes(1)), command, Seat.class);
 
         assertThat(staff.send(SEAT, upload(file)).body()).contains("future", "not allowed");
         staff.ok(SEAT, "{'descriptions':{'en':'Old plan'}}");

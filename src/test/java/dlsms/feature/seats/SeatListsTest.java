@@ -1,14 +1,16 @@
 package dlsms.feature.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.service.Call;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.TestNode;
+import dlsms.service.UseCaseCalls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,12 +51,12 @@ class SeatListsTest {
     @Test
     void rapidQueriesForALongListShareOneUpToDateResult() throws InterruptedException {
         addSeats(200);
-        int before = ask().join();
+        int before = ask();
         long made = one.cache().statistics().misses();
         var waiting = new ArrayList<CompletableFuture<Integer>>();
         for (int more = 1; more <= 5; more++) {
             addSeats(1);
-            waiting.add(ask());
+            waiting.add(askUntilItWaits());
         }
         assertThat(waiting).noneMatch(CompletableFuture::isDone);
         assertThat(one.cache().statistics().misses()).isEqualTo(made);
@@ -67,43 +69,50 @@ class SeatListsTest {
     @Test
     void queryWithAShortTimeoutIsNotDelayed() {
         addSeats(200);
-        int before = ask().join();
+        int before = ask();
         addSeats(1);
 
-        assertThat(ask(Duration.ofMillis(SeatLists.COOLDOWN_MILLIS)).thenApply(result -> result instanceof Result.Ok))
+        assertThat(UseCaseCalls.start(() -> askOrTimeOut(Duration.ofMillis(SeatLists.COOLDOWN_MILLIS))))
                 .succeedsWithin(Duration.ofSeconds(20));
         assertThat(before).isGreaterThan(200);
     }
 
     @Test
     void shortListIsRebuiltWithoutDelay() {
-        int before = ask().join();
+        int before = ask();
         addSeats(1);
 
-        assertThat(ask().join()).isEqualTo(before + 1);
+        assertThat(ask()).isEqualTo(before + 1);
         assertThat(pauses).isEmpty();
     }
 
     private void addSeats(int count) {
         for (int added = 0; added < count; added++) {
             var command = new LibraryCommand.AddSeat("Attic", "Under the roof", true, true, false);
-            assertThat(one.useCases
-                            .seats()
-                            .add(call(Duration.ofSeconds(20)), command)
-                            .join())
-                    .isInstanceOf(Result.Ok.class);
+            one.useCases.seats().add(call(Duration.ofSeconds(20)), command);
         }
     }
 
-    private CompletableFuture<Integer> ask() {
-        return ask(Duration.ofSeconds(20)).thenApply(result -> switch (result) {
-            case Result.Ok<SeatList>(SeatList.Matches(var seats), var basis) -> seats.size();
-            default -> throw new AssertionError(result);
+    private int ask() {
+        return ((SeatList.Matches) lists.query(call(Duration.ofSeconds(20)), ALL))
+                .seats()
+                .size();
+    }
+
+    /** Starts a query, and returns once it waits or has ended. */
+    private CompletableFuture<Integer> askUntilItWaits() {
+        return CompletableFuture.supplyAsync(this::ask, query -> {
+            Thread thread = Thread.startVirtualThread(query);
+            await().until(() -> thread.getState() == Thread.State.WAITING || !thread.isAlive());
         });
     }
 
-    private CompletableFuture<Result<SeatList>> ask(Duration timeout) {
-        return lists.query(call(timeout), ALL);
+    private Optional<SeatList> askOrTimeOut(Duration timeout) {
+        try {
+            return Optional.of(lists.query(call(timeout), ALL));
+        } catch (FailureException _) {
+            return Optional.empty();
+        }
     }
 
     private static Call call(Duration timeout) {

@@ -11,7 +11,6 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.value.Level;
 import dlsms.core.rules.Library;
-import dlsms.service.Result;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.BitSet;
@@ -57,7 +56,7 @@ class NestedHoursProperties {
             Calendars before = library.state.calendars();
             LibraryCommand.SetOpeningHours edit = randomEdit(random);
             var choices = new HoursChoices(random.nextBoolean(), Map.of(), new TreeMap<>());
-            HoursPlan preview = ((Result.Ok<HoursPlan>) HoursPlan.of(library.state, edit, choices)).value();
+            HoursPlan preview = HoursPlan.of(library.state, edit, choices);
             assertThat(library.does(preview.command())).isInstanceOf(Outcome.Changed.class);
 
             Calendars after = library.state.calendars();

@@ -5,7 +5,6 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.service.Result;
 import dlsms.wire.v1.BookingRules;
 import java.util.List;
 
@@ -28,9 +27,6 @@ public final class RuleFiles {
         } catch (InvalidProtocolBufferException e) {
             throw new AssertionError(place.toString(), e);
         }
-        return switch (BookingRulesApi.command(message.build()).flatMap(BookingRulesValidation::of)) {
-            case Result.Ok<LibraryCommand.SetBookingRules> fine -> fine.value();
-            case Result.Failed<LibraryCommand.SetBookingRules> wrong -> throw new AssertionError(wrong.failure());
-        };
+        return BookingRulesValidation.of(BookingRulesApi.command(message.build()));
     }
 }

@@ -55,10 +55,7 @@ class StaffRulesTest {
         String key = makeScreenKey();
 
         var suspend = new PresenceCommand.SuspendPresence(new Scope("Main Library", SILENT));
-        node.testNode
-                .gateway
-                .propose(Call.bySystem("", Duration.ofSeconds(20)), suspend, answer -> true)
-                .join();
+        node.testNode.gateway.propose(Call.bySystem("", Duration.ofSeconds(20)), suspend);
         open("today");
         browser.await(".screens-off", SILENT + ": the screens have been offline since");
         checkLayout("today-screens-off");

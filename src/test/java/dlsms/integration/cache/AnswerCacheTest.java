@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.servers.RealRedis;
+import dlsms.service.UseCaseCalls;
 import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,8 +109,8 @@ class AnswerCacheTest {
     void waitingCallerSucceedsIfTheSharedComputationFails() {
         CacheKey key = key("Main", 7, "q");
         var made = new CompletableFuture<CachedAnswer<String>>();
-        var first = one.cache.get(key, NOW, () -> made);
-        var second = one.askLater(key);
+        var first = startLoading(key, NOW, made);
+        var second = askUntilItWaits(key);
         made.completeExceptionally(new IllegalStateException("a bug"));
 
         assertThat(first).failsWithin(SOON);
@@ -119,17 +120,41 @@ class AnswerCacheTest {
     @Test
     void waitingCallerStopsWaitingForASlowComputation() {
         CacheKey key = key("Main", 7, "q");
-        one.cache.get(key, NOW, CompletableFuture::new);
+        var made = new CompletableFuture<CachedAnswer<String>>();
+        startLoading(key, NOW, made);
 
         assertThat(one.askLater(key)).succeedsWithin(SOON).isEqualTo(right(key));
+        made.cancel(false);
+    }
+
+    /** Starts a lookup whose computation waits for {@code made}, and returns once that has begun. */
+    private CompletableFuture<CachedAnswer<String>> startLoading(
+            CacheKey key, Instant now, CompletableFuture<CachedAnswer<String>> made) {
+        var begun = new CompletableFuture<Void>();
+        var answer = UseCaseCalls.start(() -> one.cache.get(key, now, () -> {
+            begun.complete(null);
+            return made.join();
+        }));
+        assertThat(begun).succeedsWithin(SOON);
+        return answer;
+    }
+
+    /** Starts a lookup, and returns once it waits or has ended. */
+    private CompletableFuture<String> askUntilItWaits(CacheKey key) {
+        return CompletableFuture.supplyAsync(
+                () -> one.cache.get(key, NOW, () -> one.make(key)).value(), lookup -> {
+                    Thread thread = Thread.startVirtualThread(lookup);
+                    await().pollInterval(POLL)
+                            .until(() -> thread.getState() == Thread.State.WAITING || !thread.isAlive());
+                });
     }
 
     @Test
     void waitingCallerRecomputesIfTheSharedAnswerHasExpired() {
         CacheKey key = key("Main", 7, "q");
         var made = new CompletableFuture<CachedAnswer<String>>();
-        one.cache.get(key, NOW.minusSeconds(60), () -> made);
-        var second = one.askLater(key);
+        startLoading(key, NOW.minusSeconds(60), made);
+        var second = askUntilItWaits(key);
         made.complete(new CachedAnswer<>("until now", 7, Instant.MIN, NOW));
 
         assertThat(second).succeedsWithin(SOON).isEqualTo(right(key));
@@ -140,15 +165,12 @@ class AnswerCacheTest {
         CacheKey key = key("Main", 7, "q");
         Instant end = NOW.plusSeconds(60);
         var early = new CachedAnswer<>("until the hour", 7, Instant.MIN, end);
-        one.cache.get(key, NOW, () -> CompletableFuture.completedFuture(early));
+        one.cache.get(key, NOW, () -> early);
         await().atMost(SOON).until(() -> one.redis().writes() == 1);
 
         for (TestCache node : List.of(one, two)) {
             var late = new CachedAnswer<>("after the hour", 7, end, Instant.MAX);
-            assertThat(node.cache
-                            .get(key, end, () -> CompletableFuture.completedFuture(late))
-                            .join())
-                    .isEqualTo(late);
+            assertThat(node.cache.get(key, end, () -> late)).isEqualTo(late);
         }
     }
 

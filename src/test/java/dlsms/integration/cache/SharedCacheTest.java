@@ -75,10 +75,7 @@ class SharedCacheTest {
             String query = "q" + number % 4;
             long acknowledged = state.get();
             CacheKey key = key("Main", state.get(), query);
-            String answer = node.cache
-                    .get(key, NOW, () -> CompletableFuture.completedFuture(made(key)))
-                    .join()
-                    .value();
+            String answer = node.cache.get(key, NOW, () -> made(key)).value();
             assertThat(Long.parseLong(answer)).isGreaterThanOrEqualTo(acknowledged);
         }
     }

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.core.model.Cluster;
 import dlsms.servers.RealRedis;
+import dlsms.service.UseCaseCalls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,8 +66,7 @@ final class TestCache implements AutoCloseable {
     }
 
     CompletableFuture<String> askLater(CacheKey key) {
-        return cache.get(key, NOW, () -> CompletableFuture.completedFuture(make(key)))
-                .thenApply(CachedAnswer::value);
+        return UseCaseCalls.start(() -> cache.get(key, NOW, () -> make(key)).value());
     }
 
     CachedAnswer<String> make(CacheKey key) {

@@ -2,7 +2,6 @@ package dlsms.integration.ldap;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Counts wrong passwords in memory for one node. The counts never expire. */
@@ -11,12 +10,12 @@ public final class MemoryWrongPasswordCounter implements WrongPasswordCounter {
     final Map<String, Integer> counts = new ConcurrentHashMap<>();
 
     @Override
-    public CompletableFuture<Duration> countAttempt(String account, int max, Duration pause) {
+    public Duration countAttempt(String account, int max, Duration pause) {
         boolean allowed = counts.getOrDefault(account, 0) < max;
         if (allowed) {
             counts.merge(account, 1, Integer::sum);
         }
-        return CompletableFuture.completedFuture(allowed ? Duration.ZERO : pause);
+        return allowed ? Duration.ZERO : pause;
     }
 
     @Override

@@ -10,12 +10,13 @@ import dlsms.feature.loans.AllocationFixture;
 import dlsms.feature.loans.LoanScenario;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,17 +73,13 @@ class LoanTablesTest {
     }
 
     private void propose(LibraryCommand command) {
-        assertThat(node.testNode
-                        .gateway
-                        .propose(Call.bySystem("", Duration.ofSeconds(20)), command, answer -> true)
-                        .join())
-                .isInstanceOf(Result.Ok.class);
+        node.testNode.gateway.propose(Call.bySystem("", Duration.ofSeconds(20)), command);
     }
 
     private void survivesARebuild() {
         assertVerified();
         int epoch = epoch();
-        assertThat(projections().rebuild(false).join()).isInstanceOf(Result.Ok.class);
+        projections().rebuild(false);
         await().atMost(Duration.ofMinutes(1)).until(() -> epoch() > epoch);
         assertVerified();
     }
@@ -94,10 +91,10 @@ class LoanTablesTest {
 
     /** Verifies the projection, retrying because verification is refused until PostgreSQL has its first rows. */
     private void assertVerified() {
-        Result<VerificationReport> result = await().atMost(Duration.ofMinutes(1))
-                .until(() -> projections().verify(true).join(), Result.Ok.class::isInstance);
-        assertThat(((Result.Ok<VerificationReport>) result).value().differences())
-                .isEmpty();
+        VerificationReport report = await().atMost(Duration.ofMinutes(1))
+                .ignoreException(FailureException.class)
+                .until(() -> projections().verify(true), Objects::nonNull);
+        assertThat(report.differences()).isEmpty();
     }
 
     private Projections projections() {

@@ -10,39 +10,32 @@ import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.RequestOptions;
-import dlsms.service.Result;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests on which thread a list is converted to a response message. */
 class RepliesTest {
 
-    /** The result is either ready immediately, as from the cache, or arrives later, as from the main loop. */
+    /** Virtual threads aren't preempted, so a long conversion would hold up other calls. */
     @ParameterizedTest
-    @CsvSource({"200, true", "200, false", "201, true", "201, false"})
-    void onlyLongListsAreConvertedOnAVirtualThread(int length, boolean atOnce) throws Exception {
-        var result = Result.ok(Collections.nCopies(length, "seat"));
-        var answer = new CompletableFuture<Result<List<String>>>();
+    @ValueSource(ints = {200, 201})
+    void onlyShortListsAreConvertedOnAVirtualThread(int length) throws Exception {
         var observer = new CapturingObserver();
-        if (atOnce) {
-            answer.complete(result);
-        }
         Context.current()
                 .withValue(CallContext.KEY, incoming())
-                .run(() -> Replies.sendList(observer, incoming -> answer, list -> Thread.currentThread()));
-        answer.complete(result);
+                .run(() -> Replies.sendList(
+                        observer, _ -> Collections.nCopies(length, "seat"), _ -> Thread.currentThread()));
 
         Thread madeBy = observer.message.get(20, TimeUnit.SECONDS);
-        assertThat(madeBy.isVirtual()).isEqualTo(length > 200);
-        assertThat(madeBy.equals(Thread.currentThread())).isEqualTo(length <= 200);
+        assertThat(madeBy.isVirtual()).isEqualTo(length <= 200);
+        assertThat(madeBy).isNotEqualTo(Thread.currentThread());
     }
 
     private static CallContext incoming() {

@@ -17,6 +17,7 @@ import dlsms.feature.imports.table.ImportTable;
 import dlsms.feature.imports.table.TableSource;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,7 @@ public final class LoanImports implements ImportTable {
             ImportLoans command = buildBatch(changes, doneCount, removeMissing, batchRows);
             Decision decision = job.dryRun(command);
             if (decision.outcome() instanceof Outcome.Rejected rejection) {
-                doneCount += rejection.item().orElseThrow(() -> new ImportJob.Stopped(new Failure.Rejected(rejection)));
+                doneCount += rejection.item().orElseThrow(() -> new FailureException(new Failure.Rejected(rejection)));
                 PlaceChange refusedChange = changes.get(doneCount - 1);
                 cells.reportProblem(
                         refusedChange.row(),

@@ -10,7 +10,6 @@ import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.TypedText;
 import dlsms.core.statemachine.LibraryMachine;
-import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.PeopleColumns;
 import dlsms.feature.imports.table.SeatColumns;
 import dlsms.feature.imports.table.Upload;
@@ -18,8 +17,8 @@ import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.integration.sheet.limits.ImportableSize;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -89,16 +88,11 @@ public final class ReservationExport {
     public record Days(LocalDate first, LocalDate last) {
 
         /** Parses two ISO dates. An empty one sets no limit. */
-        public static Result<Days> of(String first, String last) {
-            return parseDay("first_day", first, LocalDate.EPOCH)
-                    .flatMap(from -> parseDay("last_day", last, LocalDate.MAX)
-                            .flatMap(until -> Inputs.check(Inputs.require(
-                                            !from.isAfter(until), "first_day", "first_day is after last_day"))
-                                    .map(valid -> new Days(from, until))));
-        }
-
-        private static Result<LocalDate> parseDay(String field, String format, LocalDate fallback) {
-            return format.isEmpty() ? Result.ok(fallback) : Inputs.date(field, format);
+        public static Days of(String first, String last) {
+            LocalDate from = first.isEmpty() ? LocalDate.EPOCH : Inputs.date("first_day", first);
+            LocalDate until = last.isEmpty() ? LocalDate.MAX : Inputs.date("last_day", last);
+            Inputs.check(Inputs.require(!from.isAfter(until), "first_day", "first_day is after last_day"));
+            return new Days(from, until);
         }
     }
 
@@ -164,8 +158,8 @@ public final class ReservationExport {
         }
     }
 
-    private static ImportJob.Stopped tooLargeError(String why) {
-        return new ImportJob.Stopped(Failure.Invalid.of(
+    private static FailureException tooLargeError(String why) {
+        return new FailureException(Failure.Invalid.of(
                 Failure.InvalidReason.BAD_VALUE,
                 "period",
                 "the file could not be imported again, because " + why + ": export a shorter period"));

@@ -10,6 +10,7 @@ import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.ImportPlan;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,7 +146,7 @@ final class ReservationPlan implements ImportPlan {
         NewerReservations newer = job.read(state -> NewerReservations.of(state, lastComparedId));
         Stream<Reservation> past = newer.past().stream().flatMap(id -> machine.readPastReservation(id).stream());
         if (Stream.concat(newer.live().stream(), past).anyMatch(rows::collidesWithNewer)) {
-            throw new ImportJob.Stopped(new Failure.Rejected(Refusal.SEAT_TAKEN.rejected()));
+            throw new FailureException(new Failure.Rejected(Refusal.SEAT_TAKEN.rejected()));
         }
         lastComparedId = newer.last();
     }

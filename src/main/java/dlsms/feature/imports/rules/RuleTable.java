@@ -23,8 +23,8 @@ import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import dlsms.integration.sheet.dates.TimeCells;
+import dlsms.service.FailureException;
 import dlsms.service.Problem;
-import dlsms.service.Result;
 import java.time.DayOfWeek;
 import java.time.format.TextStyle;
 import java.util.ArrayList;
@@ -168,13 +168,12 @@ final class RuleTable {
     }
 
     private Optional<SetBookingRules> validate(SheetFile.Line line, SetBookingRules input) {
-        return switch (BookingSettings.validate(input)) {
-            case Result.Ok<SetBookingRules> ok -> Optional.of(ok.value());
-            case Result.Failed<SetBookingRules> failed -> {
-                cells.reportProblem(line.row(), "", Problem.of(failed.failure()).text());
-                yield Optional.empty();
-            }
-        };
+        try {
+            return Optional.of(BookingSettings.validate(input));
+        } catch (FailureException e) {
+            cells.reportProblem(line.row(), "", Problem.of(e.failure()).text());
+            return Optional.empty();
+        }
     }
 
     private Optional<Integer> number(SheetFile.Line line, BookingRule rule) {

@@ -20,19 +20,17 @@ import dlsms.integration.sheet.SkippedRowsFile;
 import dlsms.service.Call;
 import dlsms.service.CallTimeouts;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
+import dlsms.service.Inputs;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The context of one import or preview, which runs on a thread of the {@link ImportQueue}. Its reads and writes block,
@@ -48,13 +46,16 @@ public final class ImportJob {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
+    private static final Failure STOPPED =
+            new Failure.Unavailable(Failure.Reason.OUTCOME_UNKNOWN, "the import was stopped");
+
     private final Gateway gateway;
     private final Call call;
     private final boolean isSmall;
     private final Mapping mapping;
     private SkippedRows skippedRows;
     private Upload upload;
-    private long lastIndex;
+    private volatile long lastIndex;
     private Optional<PlaceDirectory> places = Optional.empty();
     private volatile Optional<Failure.HeapFull> heapRefusal = Optional.empty();
     private volatile ImportProgress progress = ImportProgress.WAITING;
@@ -79,37 +80,31 @@ public final class ImportJob {
         this.isSmall = isSmall;
     }
 
-    /** Ends a job with a failure. */
-    public static final class Stopped extends RuntimeException {
-
-        private static final long serialVersionUID = 1;
-
-        private final transient Failure failure;
-
-        public Stopped(Failure failure) {
-            super(null, null, false, false);
-            this.failure = failure;
-        }
-    }
-
     /** Runs the work and records its result in the progress. Interrupting the thread stops it. */
-    <T> Result<T> run(Function<ImportJob, T> work) {
-        Result<T> result =
-                Result.failed(new Failure.Unavailable(Failure.Reason.OUTCOME_UNKNOWN, "the import was stopped"));
+    <T> T run(Function<ImportJob, T> work) {
+        ImportProgress end = progress.asFailed(STOPPED);
         try {
-            T value = work.apply(this);
-            result = new Result.Ok<>(value, lastIndex);
-        } catch (Stopped e) {
-            result = Result.failed(e.failure);
-        } catch (CancellationException e) {
-            result = heapRefusal.map(Result::<T>failed).orElse(result);
+            T result = work.apply(this);
+            end = progress.asDone(result);
+            return result;
+        } catch (FailureException e) {
+            end = progress.asFailed(e.failure());
+            throw e;
+        } catch (CancellationException _) {
+            Failure failure = heapRefusal.map(Failure.class::cast).orElse(STOPPED);
+            end = progress.asFailed(failure);
+            throw new FailureException(failure);
         } finally {
             releaseFile();
             skippedRows = new SkippedRows(false); // the queue remembers finished jobs
             places = Optional.empty();
-            progress = progress.withResult(result);
+            progress = end;
         }
-        return result;
+    }
+
+    /** Returns the log index of the job's last read or write. */
+    long lastIndex() {
+        return lastIndex;
     }
 
     /** Returns the caller's request id, or a random id if the call had none. */
@@ -180,7 +175,7 @@ public final class ImportJob {
     public void requireRoomFor(long records, int bytesPerRecord) {
         if (!isSmall && records > 0) {
             gateway.heapGuard().checkRoomForRecords(records * bytesPerRecord).ifPresent(refusal -> {
-                throw new Stopped(refusal);
+                throw new FailureException(refusal);
             });
         }
     }
@@ -206,7 +201,7 @@ public final class ImportJob {
         }
         SheetFile file = reader.apply(bytes, upload.charset());
         if (file instanceof SheetFile.Unreadable unreadable && unreadable.needsEncoding()) {
-            throw new Stopped(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "encoding", unreadable.message()));
+            throw Inputs.badValue("encoding", unreadable.message());
         }
         return file;
     }
@@ -228,7 +223,7 @@ public final class ImportJob {
     public <R> R read(Function<LibraryState, R> query) {
         // The first read uses the caller's consistency level. Later reads only have to be as recent as that read and
         // the job's own writes.
-        return await(() -> gateway.read(lastIndex == 0 ? call : call.withLocalRead(lastIndex), query));
+        return runStep(step -> gateway.read(lastIndex == 0 ? step : step.withLocalRead(lastIndex), query));
     }
 
     /** Returns the branches and areas as they were when the job first asked for them. */
@@ -249,29 +244,29 @@ public final class ImportJob {
     void write(LibraryCommand command) {
         ByteString name = ByteString.copyFromUtf8(id()).concat(ByteString.copyFrom(CommandIdentity.of(command)));
         String requestId = UUID.nameUUIDFromBytes(name.toByteArray()).toString();
-        await(() -> gateway.propose(call.withRequestId(requestId), command, answer -> true));
+        runStep(step -> gateway.propose(step.withRequestId(requestId), command));
     }
 
-    /** Waits for a step. Repeats it while the node is overloaded, so that a rush of students only delays an import. */
-    private <R> R await(Supplier<CompletableFuture<Result<R>>> step) {
-        try {
-            while (true) {
-                checkRights();
-                switch (step.get().get()) {
-                    case Result.Ok<R> ok -> {
-                        lastIndex = ok.index();
-                        return ok.value();
-                    }
-                    case Result.Failed<R> failed
-                    when failed.failure() instanceof Failure.Busy busy && busy.retryMillis() > 0 ->
-                        Thread.sleep(RETRY_DELAY);
-                    case Result.Failed<R> failed -> throw new Stopped(failed.failure());
+    /** Repeats a read or a write while the node is overloaded, so that a rush of students only delays an import. */
+    private <R> R runStep(Function<Call, R> work) {
+        while (true) {
+            checkRights();
+            Call step = call.withOwnBasis();
+            try {
+                R result = work.apply(step);
+                lastIndex = step.basis().index();
+                return result;
+            } catch (FailureException e) {
+                checkCancelled();
+                if (!(e.failure() instanceof Failure.Busy busy && busy.retryMillis() > 0)) {
+                    throw e;
                 }
             }
-        } catch (InterruptedException e) {
-            throw new CancellationException();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a step of an import failed", e);
+            try {
+                Thread.sleep(RETRY_DELAY);
+            } catch (InterruptedException _) {
+                throw new CancellationException();
+            }
         }
     }
 
@@ -283,7 +278,7 @@ public final class ImportJob {
         Rights originalRights = call.actor().rights();
         if (user().value() != 0
                 && !gateway.machine().rightsOf(user()).orElse(originalRights).includes(originalRights)) {
-            throw new Stopped(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
+            throw new FailureException(Refusal.NOT_ALLOWED);
         }
     }
 }

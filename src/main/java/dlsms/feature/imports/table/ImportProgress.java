@@ -1,7 +1,6 @@
 package dlsms.feature.imports.table;
 
 import dlsms.service.Failure;
-import dlsms.service.Result;
 import java.util.Optional;
 
 /**
@@ -31,17 +30,13 @@ public record ImportProgress(
         return new ImportProgress(newStep, done, total, counts, failure);
     }
 
-    ImportProgress withResult(Result<?> result) {
-        return switch (result) {
-            case Result.Ok<?> ok ->
-                new ImportProgress(
-                        Step.DONE,
-                        rowsTotal,
-                        rowsTotal,
-                        ok.value() instanceof ImportReport report ? Optional.of(report.counts()) : counts,
-                        failure);
-            case Result.Failed<?> failed ->
-                new ImportProgress(Step.FAILED, rowsDone, rowsTotal, counts, Optional.of(failed.failure()));
-        };
+    ImportProgress asDone(Object result) {
+        Optional<ImportReport.Counts> finalCounts =
+                result instanceof ImportReport report ? Optional.of(report.counts()) : counts;
+        return new ImportProgress(Step.DONE, rowsTotal, rowsTotal, finalCounts, failure);
+    }
+
+    ImportProgress asFailed(Failure why) {
+        return new ImportProgress(Step.FAILED, rowsDone, rowsTotal, counts, Optional.of(why));
     }
 }

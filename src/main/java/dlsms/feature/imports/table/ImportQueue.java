@@ -3,12 +3,13 @@ package dlsms.feature.imports.table;
 import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permit;
 import dlsms.net.gate.Permits;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.CallTimeouts;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.threads.Threads;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -66,15 +68,13 @@ public final class ImportQueue {
      * @param report the report without the one-time codes and the file of skipped rows. {@link ImportCodes} can derive
      *     the codes again, and a preview recreates the file
      */
-    private record RetainedImport(
-            ImportJob job, List<?> fingerprint, Instant startedAt, CompletableFuture<Result<ImportReport>> report) {
+    private record RetainedImport(ImportJob job, List<?> fingerprint, Instant startedAt, Future<ImportReport> report) {
 
         /** Returns whether a retry should get this import's report instead of running again. */
         boolean isReusableForRetry() {
             return !report.isDone()
-                    || !report.isCompletedExceptionally()
-                            && report.join() instanceof Result.Ok<ImportReport> ok
-                            && ok.value().done();
+                    || report.state() == Future.State.SUCCESS
+                            && report.resultNow().done();
         }
     }
 
@@ -83,52 +83,48 @@ public final class ImportQueue {
      * This is needed for slow jobs, whose HTTP response begins before the job ends and therefore can't report a
      * failure.
      */
-    public synchronized <T> CompletableFuture<Result<T>> preview(
-            Call call, Upload upload, Function<ImportJob, T> work) {
-        return admit(upload.validate()).then(admitted -> {
-            var job = new ImportJob(gateway, call, upload);
-            return start(job, work, call.isCancelled()).whenComplete((result, error) -> {
-                if (result instanceof Result.Failed<T> failed
-                        && !call.isCancelled().getAsBoolean()) {
-                    retain(new RetainedImport(
-                            job,
-                            List.of(),
-                            gateway.now(),
-                            CompletableFuture.completedFuture(Result.failed(failed.failure()))));
-                }
-            });
-        });
+    public <T> T preview(Call call, Upload upload, Function<ImportJob, T> work) {
+        var job = new ImportJob(gateway, call, upload);
+        Future<T> result = start(job, upload.validate(), work, call.isCancelled());
+        try {
+            return await(call, job, result);
+        } catch (FailureException e) {
+            if (!call.isCancelled().getAsBoolean()) {
+                retain(new RetainedImport(job, List.of(), gateway.now(), CompletableFuture.failedFuture(e)));
+            }
+            throw e;
+        }
     }
 
     /**
      * Runs an export that may need as much memory as a large import. It stops when its call is cancelled. It is refused
      * rather than queued behind a large job, because an idle HTTP download would time out.
      */
-    public synchronized CompletableFuture<Result<byte[]>> export(Call call, Function<ImportJob, byte[]> work) {
-        if (!activeJobs.stream().allMatch(ImportJob::isSmall)) {
-            return CompletableFuture.completedFuture(
-                    Result.failed(new Failure.Busy("largeTablesMax", Failure.Busy.UPLOAD_RETRY_MILLIS)));
+    public byte[] export(Call call, Function<ImportJob, byte[]> work) {
+        var job = new ImportJob(gateway, call);
+        Future<byte[]> file;
+        synchronized (this) {
+            if (!activeJobs.stream().allMatch(ImportJob::isSmall)) {
+                throw new FailureException(new Failure.Busy("largeTablesMax", Failure.Busy.UPLOAD_RETRY_MILLIS));
+            }
+            file = start(job, Optional.empty(), work, call.isCancelled());
         }
-        return admit(Optional.empty()).then(admitted -> start(new ImportJob(gateway, call), work, call.isCancelled()));
+        return await(call, job, file);
     }
 
     /**
      * Counts an exported file against the memory limit for spreadsheets until the call has ended. Fails with Busy if
      * the file would exceed the limit.
      */
-    public Result<byte[]> reserveMemoryDuringCall(Call call, Result<byte[]> exported) {
-        if (!(exported instanceof Result.Ok<byte[]> file)) {
-            return exported;
-        }
+    public void reserveMemoryDuringCall(Call call, byte[] file) {
         Permit permit = permits.acquireUpload();
-        permit.addBytes(file.value().length);
+        permit.addBytes(file.length);
         Optional<Limit> exceededLimit = permit.exceededByteLimit();
         if (exceededLimit.isPresent()) {
             permit.release();
-            return Result.failed(Failure.Busy.of(exceededLimit.get()));
+            throw new FailureException(Failure.Busy.of(exceededLimit.get()));
         }
         runWhen(call.isCancelled(), new CompletableFuture<>(), permit::release);
-        return exported;
     }
 
     /**
@@ -137,44 +133,56 @@ public final class ImportQueue {
      *
      * @param kind the kind of records, for the log
      */
-    public synchronized CompletableFuture<Result<ImportReport>> submit(
+    public ImportReport submit(
             Call call, String kind, Upload upload, ImportOptions options, Function<ImportJob, ImportReport> work) {
         if (options.validateOnly()) {
             return preview(call, upload, work);
         }
+        Attempt attempt = findOrStart(call, upload, kind, options, work);
+        try {
+            ImportReport report = Blocking.await(attempt.report());
+            call.basis().recordWrite(attempt.job().lastIndex(), true, attempt.isRetry());
+            return report;
+        } finally {
+            if (!attempt.isRetry()) {
+                ImportProgress end = attempt.job().progress();
+                LOG.info(
+                        "event=import-ended kind={} user={} result={} rows={}",
+                        kind,
+                        attempt.job().user(),
+                        end.step(),
+                        end.rowsDone());
+            }
+        }
+    }
+
+    private record Attempt(ImportJob job, Future<ImportReport> report, boolean isRetry) {}
+
+    private synchronized Attempt findOrStart(
+            Call call, Upload upload, String kind, ImportOptions options, Function<ImportJob, ImportReport> work) {
         List<?> fingerprint =
                 List.of(kind, upload.checksum(), upload.encoding(), upload.mapping(), upload.invalidRows(), options);
-        Optional<RetainedImport> firstAttempt = findRetained(call, call.requestId())
+        Optional<RetainedImport> first = findRetained(call, call.requestId())
                 .filter(each -> each.fingerprint().equals(fingerprint) && each.isReusableForRetry());
-        if (firstAttempt.isPresent()) {
-            return firstAttempt.get().report().thenApply(ImportQueue::markReplayed);
+        if (first.isPresent()) {
+            return new Attempt(first.get().job(), first.get().report(), true);
         }
-        return admit(upload.validate()).then(admitted -> {
-            var job = new ImportJob(gateway, call, upload);
-            CompletableFuture<Result<ImportReport>> report = start(job, work, () -> false);
-            reserveMemoryAfterCall(call, upload.file().size(), report);
-            retain(new RetainedImport(
-                    job,
-                    fingerprint,
-                    gateway.now(),
-                    report.thenApply(result -> result.map(ImportReport::withoutCodesAndFile))));
-            return report.whenComplete((result, error) -> LOG.info(
-                    "event=import-ended kind={} user={} result={} rows={}",
-                    kind,
-                    job.user(),
-                    job.progress().step(),
-                    job.progress().rowsDone()));
-        });
+        var job = new ImportJob(gateway, call, upload);
+        CompletableFuture<ImportReport> report = start(job, upload.validate(), work, () -> false);
+        reserveMemoryAfterCall(call, upload.file().size(), report);
+        retain(new RetainedImport(
+                job, fingerprint, gateway.now(), report.thenApply(ImportReport::withoutCodesAndFile)));
+        return new Attempt(job, report, false);
     }
 
     /** Returns the progress of one of the caller's imports or running previews. */
-    public synchronized Result<ImportProgress> progress(Call call, String id) {
-        Optional<ImportJob> job = activeJobs.stream()
+    public synchronized ImportProgress progress(Call call, String id) {
+        return activeJobs.stream()
                 .filter(each -> matches(each, call, id))
                 .findFirst()
-                .or(() -> findRetained(call, id).map(RetainedImport::job));
-        return job.map(found -> Result.ok(found.progress()))
-                .orElseGet(() -> Result.failed(new Failure.ImportUnknown()));
+                .or(() -> findRetained(call, id).map(RetainedImport::job))
+                .orElseThrow(() -> new FailureException(new Failure.ImportUnknown()))
+                .progress();
     }
 
     private synchronized void retain(RetainedImport newImport) {
@@ -199,22 +207,21 @@ public final class ImportQueue {
         return job.id().equals(id) && job.user().equals(call.actor().user());
     }
 
-    private static Result<ImportReport> markReplayed(Result<ImportReport> result) {
-        return result instanceof Result.Ok<ImportReport>(ImportReport report, Result.Basis basis)
-                ? new Result.Ok<>(report, new Result.Basis(basis.index(), true))
-                : result;
+    private static <T> T await(Call call, ImportJob job, Future<T> result) {
+        T value = Blocking.await(result);
+        call.basis().recordRead(job.lastIndex());
+        return value;
     }
 
-    private Result<?> admit(Optional<Failure> failure) {
-        return activeJobs.size() < JOBS_MAX
-                ? Inputs.check(failure)
-                : Result.failed(new Failure.Busy("importsMax", Failure.Busy.UPLOAD_RETRY_MILLIS));
-    }
-
-    private <T> CompletableFuture<Result<T>> start(
-            ImportJob job, Function<ImportJob, T> work, BooleanSupplier isCancelled) {
+    /** @param flaw why the job's input is invalid, if it is */
+    private synchronized <T> CompletableFuture<T> start(
+            ImportJob job, Optional<Failure> flaw, Function<ImportJob, T> work, BooleanSupplier isCancelled) {
+        if (activeJobs.size() >= JOBS_MAX) {
+            throw new FailureException(new Failure.Busy("importsMax", Failure.Busy.UPLOAD_RETRY_MILLIS));
+        }
+        Inputs.check(flaw);
         activeJobs.add(job);
-        var result = new CompletableFuture<Result<T>>();
+        var result = new CompletableFuture<T>();
         long endNanos = System.nanoTime() + CallTimeouts.LONG_RUNNING.toNanos();
         return result.completeAsync(() -> run(job, work), task -> {
             Thread thread = Threads.named("import").start(task);
@@ -228,7 +235,7 @@ public final class ImportQueue {
         });
     }
 
-    private <T> Result<T> run(ImportJob job, Function<ImportJob, T> work) {
+    private <T> T run(ImportJob job, Function<ImportJob, T> work) {
         try {
             return job.run(same -> runWithPermit(job, work));
         } finally {

@@ -4,6 +4,7 @@ import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import java.nio.charset.Charset;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -69,7 +70,7 @@ public record TableSource(
         }
     }
 
-    private static ImportJob.Stopped invalidInput(String field, String why) {
-        return new ImportJob.Stopped(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, why));
+    private static FailureException invalidInput(String field, String why) {
+        return new FailureException(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, why));
     }
 }

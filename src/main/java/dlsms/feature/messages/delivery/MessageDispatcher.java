@@ -12,7 +12,6 @@ import dlsms.feature.messages.text.LinkFactory;
 import dlsms.integration.language.Translations;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import dlsms.threads.Threads;
 import java.net.URI;
 import java.time.Duration;
@@ -336,20 +335,11 @@ public final class MessageDispatcher implements AutoCloseable {
     }
 
     private void propose(LibraryCommand command) {
-        valueOrThrow(gateway.propose(Call.bySystem("", TIMEOUT), command, answer -> true)
-                .join());
+        gateway.propose(Call.bySystem("", TIMEOUT), command);
     }
 
     private <R> R read(Function<LibraryState, R> query) {
-        return valueOrThrow(gateway.read(Call.bySystem("", TIMEOUT), query).join());
-    }
-
-    public static <R> R valueOrThrow(Result<R> result) {
-        return switch (result) {
-            case Result.Ok<R>(R value, Result.Basis basis) -> value;
-            case Result.Failed<R>(var failure, Result.Basis basis) ->
-                throw new IllegalStateException("no answer: " + failure);
-        };
+        return gateway.read(Call.bySystem("", TIMEOUT), query);
     }
 
     @Override

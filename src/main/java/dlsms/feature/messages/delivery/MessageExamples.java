@@ -29,9 +29,9 @@ import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageLinks;
 import dlsms.feature.messages.text.MessageText;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Writes examples of emails for staff. Made-up students use one of the library's seats in a scratch state that has its
@@ -71,10 +70,9 @@ public final class MessageExamples {
     public record Example(Group topic, MessageText text, List<String> linkLabels) {}
 
     /** Returns at most one example for each topic. An event that the branch's rules don't allow has none. */
-    public CompletableFuture<Result<List<Example>>> list(Call call, String branch, String language) {
-        return gateway.readBranch(call, branch, this::prepare)
-                .thenCompose(result -> result.then(story -> gateway.runAsync(
-                        () -> Result.ok(story.map(each -> each.tell(language)).orElse(List.of())))));
+    public List<Example> list(Call call, String branch, String language) {
+        Optional<Story> story = gateway.readBranch(call, branch, this::prepare);
+        return Blocking.compute(() -> story.map(each -> each.tell(language)).orElse(List.of()));
     }
 
     private Optional<Story> prepare(LibraryState state, String branch) {

@@ -1,24 +1,24 @@
 package dlsms.feature.messages.links;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.net.gate.CallerAddress;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -55,37 +55,31 @@ public final class LinkedActions {
     }
 
     /** Returns what the link would do now. */
-    public CompletableFuture<Result<LinkedAction>> preview(Call call, String link) {
-        return resolve(call, link).thenApply(result -> result.map(ResolvedLink::linkedAction));
+    public LinkedAction preview(Call call, String link) {
+        return resolve(call, link).linkedAction();
     }
 
     /** Performs the link's action. Idempotent. */
-    public CompletableFuture<Result<LinkedAction>> perform(Call call, String link) {
-        return resolve(call, link)
-                .thenCompose(result -> result.then(found -> found.plan()
-                        .command()
-                        .map(command -> perform(call, found, command))
-                        .orElseGet(() -> CompletableFuture.completedFuture(result.map(ResolvedLink::linkedAction)))));
-    }
-
-    private CompletableFuture<Result<LinkedAction>> perform(Call call, ResolvedLink found, LibraryCommand command) {
-        return gateway.propose(call.withActor(found.actor()), command, CommandAnswer::outcome)
-                .thenCompose(written -> gateway.readAfterWrite(
-                        call,
-                        written,
-                        (state, outcome) -> found.linkedAction()
-                                .after(state, outcome, found.link().user())))
-                .thenApply(done -> refusalAsState(found.linkedAction(), done));
-    }
-
-    /**
-     * Converts a refused command to the link state REFUSED. This can happen if another user has acted since the plan
-     * was made.
-     */
-    private static Result<LinkedAction> refusalAsState(LinkedAction linkedAction, Result<LinkedAction> done) {
-        return done instanceof Result.Failed<LinkedAction>(Failure.Rejected why, Result.Basis basis)
-                ? new Result.Ok<>(linkedAction.asRefused(why), basis)
-                : done;
+    public LinkedAction perform(Call call, String link) {
+        ResolvedLink found = resolve(call, link);
+        Optional<LibraryCommand> command = found.plan().command();
+        if (command.isEmpty()) {
+            return found.linkedAction();
+        }
+        try {
+            Outcome outcome = gateway.propose(call.withActor(found.actor()), command.get())
+                    .outcome();
+            return gateway.read(
+                    call.withLocalRead(),
+                    state -> found.linkedAction()
+                            .after(state, outcome, found.link().user()));
+        } catch (FailureException e) {
+            // The command can be refused if another user has acted since the plan was made.
+            if (e.failure() instanceof Failure.Rejected why) {
+                return found.linkedAction().asRefused(why);
+            }
+            throw e;
+        }
     }
 
     private record ResolvedLink(ActionLink link, Actor actor, LinkPlan plan, boolean needsHistory) {
@@ -95,12 +89,9 @@ public final class LinkedActions {
         }
     }
 
-    private CompletableFuture<Result<ResolvedLink>> resolve(Call call, String text) {
-        return resolve(call, text, List.of())
-                .thenCompose(result -> result.then(found -> found.needsHistory()
-                        ? gateway.runAsync(() -> readHistory(found.link()))
-                                .thenCompose(history -> resolve(call, text, history))
-                        : CompletableFuture.completedFuture(result)));
+    private ResolvedLink resolve(Call call, String text) {
+        ResolvedLink found = resolve(call, text, List.of());
+        return found.needsHistory() ? resolve(call, text, Blocking.compute(() -> readHistory(found.link()))) : found;
     }
 
     /** Reads the link's reservation and the recent ones of its holder, who may be the host of the link's user. */
@@ -113,7 +104,7 @@ public final class LinkedActions {
         return Stream.concat(named.stream(), recent.stream()).toList();
     }
 
-    private CompletableFuture<Result<ResolvedLink>> resolve(Call call, String text, List<Reservation> history) {
+    private ResolvedLink resolve(Call call, String text, List<Reservation> history) {
         return gateway.read(
                         call,
                         state -> ActionLinks.parse(text)
@@ -123,7 +114,7 @@ public final class LinkedActions {
                                                 state, link, user, gateway.now(), call.address(), history))
                                         .map(context -> new ResolvedLink(
                                                 link, context.actor(), context.plan(), context.needsHistory()))))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)));
+                .orElseThrow(() -> new FailureException(Refusal.LINK_OVER));
     }
 
     private boolean isValid(String link, User user) {

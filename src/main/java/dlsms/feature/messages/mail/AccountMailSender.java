@@ -6,13 +6,13 @@ import dlsms.core.model.User;
 import dlsms.feature.messages.delivery.DeliveryResult;
 import dlsms.feature.messages.text.MessageFormatter;
 import dlsms.integration.language.Translations;
+import dlsms.service.Blocking;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -39,19 +39,17 @@ public final class AccountMailSender implements EmailCodeSender, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Result<Inputs.Success>> send(User recipient, String email, String code) {
-
-        return CompletableFuture.supplyAsync(
-                () -> switch (mailSender.sendShortMail(
-                        MessageFormatter.of(translations.get(), recipient), "code", Map.of("code", code), email)) {
-                    case DeliveryResult.Sent sent -> Result.ok(new Inputs.Success());
-                    case DeliveryResult.TemporaryFailure(String problem, Duration retryDelay) ->
-                        Result.failed(new Failure.Busy("mailServer", retryDelay.toMillis()));
-                    case DeliveryResult.PermanentFailure permanentFailure ->
-                        Result.failed(Failure.Invalid.of(
-                                Failure.InvalidReason.BAD_VALUE, "email", "The mail server refuses this address"));
-                },
-                executor);
+    public void send(User recipient, String email, String code) {
+        // Formatting needs a platform thread (see Threads), and close() waits for the executor.
+        DeliveryResult delivery = Blocking.await(executor.submit(() -> mailSender.sendShortMail(
+                MessageFormatter.of(translations.get(), recipient), "code", Map.of("code", code), email)));
+        switch (delivery) {
+            case DeliveryResult.Sent _ -> {}
+            case DeliveryResult.TemporaryFailure(String _, Duration retryDelay) ->
+                throw new FailureException(new Failure.Busy("mailServer", retryDelay.toMillis()));
+            case DeliveryResult.PermanentFailure _ ->
+                throw Inputs.badValue("email", "The mail server refuses this address");
+        }
     }
 
     @Override

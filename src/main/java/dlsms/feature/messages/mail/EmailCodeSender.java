@@ -1,10 +1,7 @@
 package dlsms.feature.messages.mail;
 
 import dlsms.core.model.User;
-import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends the emails that protect an account. They bypass the queue, so that no code is stored.
@@ -19,7 +16,7 @@ public interface EmailCodeSender {
      *
      * @param recipient the user in whose language the email is written
      */
-    CompletableFuture<Result<Inputs.Success>> send(User recipient, String email, String code);
+    void send(User recipient, String email, String code);
 
     /**
      * Emails the account's own address in the background. A failure is only logged.

@@ -10,6 +10,7 @@ import dlsms.feature.messages.text.MessageFormatter;
 import dlsms.feature.messages.text.MessageText;
 import dlsms.feature.messages.text.SingleLine;
 import dlsms.integration.language.Translations;
+import dlsms.service.Blocking;
 import dlsms.threads.Threads;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.AddressException;
@@ -142,7 +143,11 @@ public final class MailSender implements MessageSender, AutoCloseable {
      * Returns the problem that prevents sending, if any. If no problem is known, this signs in to the server as a test,
      * because a follower may not have sent an email for days. Concurrent callers share one connection.
      */
-    public synchronized CompletableFuture<Optional<String>> checkServer() {
+    public Optional<String> checkServer() {
+        return Blocking.await(sharedCheck());
+    }
+
+    private synchronized CompletableFuture<Optional<String>> sharedCheck() {
         if (lastCheck.isDone()) {
             lastCheck = CompletableFuture.supplyAsync(
                             () -> circuitBreaker

@@ -3,10 +3,7 @@ package dlsms.feature.messages.push;
 import dlsms.core.model.PushSubscription;
 import dlsms.core.model.User;
 import dlsms.service.Failure;
-import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Sends push notifications to browsers. */
 public interface NotificationSender {
@@ -18,5 +15,5 @@ public interface NotificationSender {
     Optional<Failure> validate(String endpoint, PushSubscription.Keys keys);
 
     /** Sends a test notification to all of a user's browsers. Fails if none of them can be reached. */
-    CompletableFuture<Result<Inputs.Success>> sendTest(User recipient);
+    void sendTest(User recipient);
 }

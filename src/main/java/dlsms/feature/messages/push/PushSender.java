@@ -14,11 +14,11 @@ import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageFormatter;
 import dlsms.feature.messages.text.SingleLine;
 import dlsms.net.proxy.OutgoingProxy;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
-import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -32,8 +32,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -135,25 +136,26 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
     }
 
     @Override
-    public CompletableFuture<Result<Inputs.Success>> sendTest(User recipient) {
-        MessageFormatter formatter = MessageFormatter.of(gateway.translations(), recipient);
-        List<CompletableFuture<DeliveryResult>> attempts = recipient.details().subscriptions().stream()
-                .map(subscription -> gateway.runAsync(() -> send(
-                        recipient, subscription, PushNotification.createTestNotification(formatter, gateway.now()))))
-                .toList();
-        return CompletableFuture.allOf(attempts.toArray(CompletableFuture[]::new))
-                .thenApply(done -> summarizeDeliveries(
-                        attempts.stream().map(CompletableFuture::join).toList()));
+    public void sendTest(User recipient) {
+        PushNotification notification = Blocking.compute(() -> PushNotification.createTestNotification(
+                MessageFormatter.of(gateway.translations(), recipient), gateway.now()));
+        List<DeliveryResult> deliveries = sendToAllBrowsers(recipient, notification);
+        if (deliveries.stream().noneMatch(DeliveryResult.Sent.class::isInstance)) {
+            String problem = deliveries.isEmpty()
+                    ? "this account has no browser that shows notifications"
+                    : deliveries.getFirst().failure().orElseThrow();
+            throw new FailureException(new Failure.NotNow(problem));
+        }
     }
 
-    private static Result<Inputs.Success> summarizeDeliveries(List<DeliveryResult> deliveries) {
-        if (deliveries.stream().anyMatch(DeliveryResult.Sent.class::isInstance)) {
-            return Result.ok(new Inputs.Success());
+    /** Sends in parallel, because each push service may take until {@link #TIMEOUT}. */
+    private List<DeliveryResult> sendToAllBrowsers(User recipient, PushNotification notification) {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<DeliveryResult>> attempts = recipient.details().subscriptions().stream()
+                    .map(subscription -> threads.submit(() -> send(recipient, subscription, notification)))
+                    .toList();
+            return attempts.stream().map(Blocking::await).toList();
         }
-        String problem = deliveries.isEmpty()
-                ? "this account has no browser that shows notifications"
-                : deliveries.getFirst().failure().orElseThrow();
-        return Result.failed(new Failure.NotNow(problem));
     }
 
     private DeliveryResult send(User recipient, PushSubscription subscription, PushNotification notification) {
@@ -232,8 +234,13 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
     private void unsubscribe(UserId user, PushSubscription subscription) {
         LOG.info("event=browser-removed user={} subscription={}", user, subscription.id());
         var command = new LibraryCommand.Subscribe(user, subscription.endpoint(), Optional.empty());
-        // If this proposal fails, the next notification to this browser triggers the removal again.
-        gateway.propose(Call.bySystem("", TIMEOUT), command, response -> true);
+        Blocking.start(() -> {
+            try {
+                gateway.propose(Call.bySystem("", TIMEOUT), command);
+            } catch (FailureException _) {
+                // The next notification to this browser triggers the removal again.
+            }
+        });
     }
 
     @Override

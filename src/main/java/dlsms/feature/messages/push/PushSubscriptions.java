@@ -9,12 +9,11 @@ import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.RateLimiter;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.Result;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** Manages the browsers that receive a user's push notifications. Thread-safe. */
 public final class PushSubscriptions {
@@ -45,18 +44,15 @@ public final class PushSubscriptions {
     }
 
     /** Subscribes a browser. Nothing is written if the subscription exists. */
-    public CompletableFuture<Result<Inputs.Success>> add(
-            Call call, UserId user, String endpoint, PushSubscription.Keys keys) {
-        var command = new LibraryCommand.Subscribe(user, endpoint, Optional.of(keys));
-        return Inputs.check(
-                        requireOwnAccount(call, user),
-                        requireEnabled(),
-                        Inputs.required(TextRule.ENDPOINT, endpoint),
-                        sender.flatMap(each -> each.validate(endpoint, keys)))
-                .then(valid -> readUser(call, user))
-                .thenCompose(result -> result.then(account -> isSubscribed(account, endpoint, keys)
-                        ? CompletableFuture.completedFuture(Result.ok(new Inputs.Success()))
-                        : change(call, command)));
+    public void add(Call call, UserId user, String endpoint, PushSubscription.Keys keys) {
+        Inputs.check(
+                requireOwnAccount(call, user),
+                requireEnabled(),
+                Inputs.required(TextRule.ENDPOINT, endpoint),
+                sender.flatMap(each -> each.validate(endpoint, keys)));
+        if (!isSubscribed(readUser(call, user), endpoint, keys)) {
+            gateway.propose(call, new LibraryCommand.Subscribe(user, endpoint, Optional.of(keys)));
+        }
     }
 
     private static boolean isSubscribed(User user, String endpoint, PushSubscription.Keys keys) {
@@ -65,29 +61,22 @@ public final class PushSubscriptions {
                         each -> each.endpoint().equals(endpoint) && each.keys().equals(keys));
     }
 
-    public CompletableFuture<Result<Inputs.Success>> remove(Call call, UserId user, String endpoint) {
-        return Inputs.check(requireOwnAccount(call, user), Inputs.required(TextRule.ENDPOINT, endpoint))
-                .then(valid -> change(call, new LibraryCommand.Subscribe(user, endpoint, Optional.empty())));
-    }
-
-    private CompletableFuture<Result<Inputs.Success>> change(Call call, LibraryCommand.Subscribe command) {
-        return gateway.change(call, command, User.class)
-                .thenApply(result -> result.flatMap(user -> Result.ok(new Inputs.Success())));
+    public void remove(Call call, UserId user, String endpoint) {
+        Inputs.check(requireOwnAccount(call, user), Inputs.required(TextRule.ENDPOINT, endpoint));
+        gateway.propose(call, new LibraryCommand.Subscribe(user, endpoint, Optional.empty()));
     }
 
     /** Sends a test notification to the caller's browsers. */
-    public CompletableFuture<Result<Inputs.Success>> sendTest(Call call, UserId user) {
-        return Inputs.check(requireOwnAccount(call, user), requireEnabled(), checkTestRate(user))
-                .then(valid -> readUser(call, user))
-                .thenCompose(result -> result.then(recipient -> {
-                    testMessageLimiter.consume(user);
-                    return sender.orElseThrow().sendTest(recipient);
-                }));
+    public void sendTest(Call call, UserId user) {
+        Inputs.check(requireOwnAccount(call, user), requireEnabled(), checkTestRate(user));
+        User recipient = readUser(call, user);
+        testMessageLimiter.consume(user);
+        sender.orElseThrow().sendTest(recipient);
     }
 
-    private CompletableFuture<Result<User>> readUser(Call call, UserId user) {
+    private User readUser(Call call, UserId user) {
         return gateway.read(call, state -> state.user(user))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
+                .orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
     }
 
     private Optional<Failure> requireEnabled() {

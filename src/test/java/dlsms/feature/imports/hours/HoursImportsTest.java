@@ -1,6 +1,7 @@
 package dlsms.feature.imports.hours;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dlsms.core.model.Actor;
@@ -13,7 +14,7 @@ import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.Mapping;
 import dlsms.service.Call;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -60,22 +61,16 @@ class HoursImportsTest {
         return new Call(STAFF, "", Duration.ofSeconds(30), Call.Freshness.LINEARIZABLE);
     }
 
-    private static <T> T ok(Result<T> result) {
-        return ((Result.Ok<T>) result).value();
-    }
-
     private ImportReport take(byte[] file, boolean previewOnly) {
-        return ok(one.imports
-                .importFile(
-                        call(),
-                        Imports.Kind.OPENING_HOURS,
-                        new Upload(ByteString.copyFrom(file), ""),
-                        Choices.NONE.toOptions(previewOnly))
-                .join());
+        return one.imports.importFile(
+                call(),
+                Imports.Kind.OPENING_HOURS,
+                new Upload(ByteString.copyFrom(file), ""),
+                Choices.NONE.toOptions(previewOnly));
     }
 
     private OpeningHours ofMainLibrary() {
-        return ok(one.useCases.openingSettings().all(call()).join()).stream()
+        return one.useCases.openingSettings().all(call()).stream()
                 .filter(each -> each.scope().branch().equals("Main Library"))
                 .findFirst()
                 .orElseThrow();
@@ -99,7 +94,7 @@ class HoursImportsTest {
         assertThat(take(file, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 2, 0, 0));
 
         for (boolean excel : List.of(true, false)) {
-            byte[] exported = ok(one.exports.openingHours(call(), excel).join());
+            byte[] exported = one.exports.openingHours(call(), excel);
             ImportReport again = take(exported, false);
             assertThat(again.problems()).isEmpty();
             assertThat(again.changes()).isEmpty();
@@ -142,10 +137,7 @@ class HoursImportsTest {
                         "Main Library",
                         "Mon 09:00-12:00 13:00-17:00, Tue 08:00-22:00, Wed 07:30-02:00",
                         "Thu 00:00-24:00, Fri 00:00-20:00, Sat closed, Sun 12:00-22:00");
-        var here = ok(one.useCases
-                .openingSettings()
-                .readEffectiveHours(call(), "Main Library", "")
-                .join());
+        var here = one.useCases.openingSettings().readEffectiveHours(call(), "Main Library", "");
         assertThat(here.calendar()
                         .openUntil(Instant.parse("2027-03-03T09:00:00Z"), Instant.parse("2027-03-09T00:00:00Z")))
                 .isEqualTo("2027-03-05T20:00:00Z");
@@ -184,10 +176,7 @@ class HoursImportsTest {
     }
 
     private String open(String date) {
-        var here = ok(one.useCases
-                .openingSettings()
-                .readEffectiveHours(call(), "Main Library", "")
-                .join());
+        var here = one.useCases.openingSettings().readEffectiveHours(call(), "Main Library", "");
         return here.calendar().openSpans(LocalDate.parse(date)).toString();
     }
 
@@ -235,27 +224,20 @@ class HoursImportsTest {
 
         var said = Map.of("Haus", "branch", "Wann", "day", "Auf", "opens", "Zu", "closes", "Nr", "");
         var how = Choices.IMPORT;
-        assertThat(ok(one.imports
-                                .importFile(
-                                        call(),
-                                        Imports.Kind.OPENING_HOURS,
-                                        new Upload(
-                                                ByteString.copyFrom(file), "", new Mapping(said, Map.of(), List.of())),
-                                        how)
-                                .join())
+        assertThat(one.imports
+                        .importFile(
+                                call(),
+                                Imports.Kind.OPENING_HOURS,
+                                new Upload(ByteString.copyFrom(file), "", new Mapping(said, Map.of(), List.of())),
+                                how)
                         .done())
                 .isTrue();
         assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
 
         var wrong = new Mapping(Map.of("Auf", "begins"), Map.of(), List.of());
-        assertThat(one.imports
-                        .importFile(
-                                call(),
-                                Imports.Kind.OPENING_HOURS,
-                                new Upload(ByteString.copyFrom(file), "", wrong),
-                                how)
-                        .join())
-                .isInstanceOf(Result.Failed.class);
+        assertThatThrownBy(() -> one.imports.importFile(
+                        call(), Imports.Kind.OPENING_HOURS, new Upload(ByteString.copyFrom(file), "", wrong), how))
+                .isInstanceOf(FailureException.class);
     }
 
     @Test
@@ -326,7 +308,7 @@ class HoursImportsTest {
                         .done())
                 .isTrue();
         assertThat(open("2027-03-02")).isEqualTo("[]");
-        byte[] exported = ok(one.exports.openingHours(call(), false).join());
+        byte[] exported = one.exports.openingHours(call(), false);
         assertThat(take(exported, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 2, 0, 0));
     }
 

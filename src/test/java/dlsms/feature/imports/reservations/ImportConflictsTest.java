@@ -22,15 +22,14 @@ class ImportConflictsTest extends ReservationImportFixture {
 
     @Test
     void conflictsOfFutureRowsAreListedForStaffToDecide() {
-        ok(propose(
+        propose(
                 STAFF,
                 new LibraryCommand.SetBookingRules(
-                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1)))));
-        ok(propose(ALICE, new LibraryCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(ago(-120), ago(-180)))));
+                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1))));
+        propose(ALICE, new LibraryCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(ago(-120), ago(-180))));
         var closed = ByteString.copyFromUtf8("number,branch,area,closed\n4,Main Library,Silent Study Zone,yes\n");
-        assertThat(ok(one.imports
-                                .importFile(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), Choices.IMPORT)
-                                .join())
+        assertThat(one.imports
+                        .importFile(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), Choices.IMPORT)
                         .problems())
                 .isEmpty();
         String table = String.join(
@@ -68,9 +67,9 @@ class ImportConflictsTest extends ReservationImportFixture {
 
     @Test
     void skippingConflictsKeepsCorrectionsAndFreesTheSeatsOfSkippedRows() {
-        ok(propose(
+        propose(
                 STAFF,
-                new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60)))));
+                new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60))));
         take(TITLES + "S2021001,1" + hours(2, 3) + ",confirmed", false);
         choices = new Choices(true, false);
         take(
@@ -86,10 +85,10 @@ class ImportConflictsTest extends ReservationImportFixture {
 
     @Test
     void rulesIgnoreReservationsThatTheFileReplacesOrDeletes() {
-        ok(propose(
+        propose(
                 STAFF,
                 new LibraryCommand.SetBookingRules(
-                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1)))));
+                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 1))));
         take(TITLES + row(1, -180, -120, "confirmed") + row(1, -300, -240, "confirmed"), false);
         String newer = TITLES + row(1, -180, -120, "cancelled") + row(2, -420, -360, "confirmed");
 

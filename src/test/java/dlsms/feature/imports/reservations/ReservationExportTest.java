@@ -1,5 +1,6 @@
 package dlsms.feature.imports.reservations;
 
+import static dlsms.service.UseCaseCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.LocalDays;
@@ -19,7 +20,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.Choices;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.integration.sheet.limits.ImportableSize;
-import dlsms.service.Result;
+import dlsms.service.Failure;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +55,7 @@ class ReservationExportTest extends ReservationImportFixture {
         start(folder);
         retireSeat();
         one.clock.advance(STEP.multipliedBy(2));
-        assertThat(ok(take(STAFF, file, false)).problems()).isEmpty();
+        assertThat(take(STAFF, file, false).problems()).isEmpty();
         assertThat(csv("", "")).isEqualTo(table);
         assertThat(totals()).isEqualTo(totals);
         assertChangesNothing(file);
@@ -62,45 +63,43 @@ class ReservationExportTest extends ReservationImportFixture {
 
     /** Leaves a retired and an active seat with the same label. */
     private void retireSeat() {
-        ok(propose(
+        propose(
                 STAFF,
                 new LibraryCommand.ChangeSeat(
-                        new SeatId(5),
-                        SeatChange.builder().retired(true).build(),
-                        LibraryCommand.WhenReserved.REFUSE)));
-        ok(propose(
+                        new SeatId(5), SeatChange.builder().retired(true).build(), LibraryCommand.WhenReserved.REFUSE));
+        propose(
                 STAFF,
                 new LibraryCommand.ChangeSeat(
-                        new SeatId(6), SeatChange.builder().label("A5").build(), LibraryCommand.WhenReserved.REFUSE)));
+                        new SeatId(6), SeatChange.builder().label("A5").build(), LibraryCommand.WhenReserved.REFUSE));
     }
 
     private void useTheLibrary() {
-        ok(propose(
+        propose(
                 STAFF,
                 new LibraryCommand.SetBookingRules(
                         Scope.ALL,
                         new TreeMap<>(
-                                Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 7, BookingRule.SEATS_AT_A_TIME_MAX, 9)))));
+                                Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 7, BookingRule.SEATS_AT_A_TIME_MAX, 9))));
         take(
                 TITLES + row(5, 3_000, 3_060, "completed") + (",6" + hours(-72, -71) + ",cancelled\n").repeat(2)
                         + "S2021002,6" + hours(5, 6) + ",confirmed",
                 false);
-        ok(propose(ALICE, new LibraryCommand.End(sitDown(1, 1))));
+        propose(ALICE, new LibraryCommand.End(sitDown(1, 1)));
         ReservationId moved = sitDown(1, 1);
         ReservationId cancelled = sitDown(1, 2);
         sitDown(2, 3);
         sitDown(3, 30);
         reserve(4, 0, PartyRequest.ALONE);
-        ok(propose(ALICE, new LibraryCommand.Cancel(reserve(7, 600, PartyRequest.ALONE))));
-        ok(propose(ALICE, new LibraryCommand.Cancel(reserve(7, 600, PartyRequest.ALONE))));
+        propose(ALICE, new LibraryCommand.Cancel(reserve(7, 600, PartyRequest.ALONE)));
+        propose(ALICE, new LibraryCommand.Cancel(reserve(7, 600, PartyRequest.ALONE)));
         reserve(7, 600, new PartyRequest(3, List.of(Guest.invited(new UserId(3), false))));
         one.clock.advance(STEP);
-        ok(propose(ALICE, new LibraryCommand.Cancel(cancelled)));
-        ok(propose(ALICE, new LibraryCommand.Move(moved, new SeatId(8), Optional.empty(), Optional.empty())));
+        propose(ALICE, new LibraryCommand.Cancel(cancelled));
+        propose(ALICE, new LibraryCommand.Move(moved, new SeatId(8), Optional.empty(), Optional.empty()));
         one.clock.advance(STEP);
-        ok(propose(ALICE, new LibraryCommand.End(newest())));
-        ok(propose(STAFF, new LibraryCommand.EraseUser(new UserId(2))));
-        ok(propose(STAFF, new LibraryCommand.Tick()));
+        propose(ALICE, new LibraryCommand.End(newest()));
+        propose(STAFF, new LibraryCommand.EraseUser(new UserId(2)));
+        propose(STAFF, new LibraryCommand.Tick());
     }
 
     @Test
@@ -118,9 +117,9 @@ class ReservationExportTest extends ReservationImportFixture {
                 .contains(",A5,,2023-10-29 02:30+02,2023-10-29 02:30+01,completed");
         assertThat(csv("2023-10-30", "").lines()).hasSize(1);
         assertChangesNothing(export("", "", false));
-        assertThat(List.of(
-                        ReservationExport.Days.of("soon", ""), ReservationExport.Days.of("2023-10-29", "2023-10-28")))
-                .hasOnlyElementsOfType(Result.Failed.class);
+        assertThat(failure(() -> ReservationExport.Days.of("soon", ""))).isInstanceOf(Failure.Invalid.class);
+        assertThat(failure(() -> ReservationExport.Days.of("2023-10-29", "2023-10-28")))
+                .isInstanceOf(Failure.Invalid.class);
     }
 
     @Test
@@ -151,7 +150,7 @@ class ReservationExportTest extends ReservationImportFixture {
     void oldExportDoesNotUndoACancellation() {
         ReservationId id = reserve(1, 600, PartyRequest.ALONE);
         String old = csv("", "");
-        ok(propose(ALICE, new LibraryCommand.Cancel(id)));
+        propose(ALICE, new LibraryCommand.Cancel(id));
 
         assertThat(take(old, false).review().leftOut()).isOne();
         assertThat(stored()).hasSize(1);
@@ -182,7 +181,7 @@ class ReservationExportTest extends ReservationImportFixture {
     private void assertChangesNothing(byte[] file) {
         List<Reservation> before = stored();
         choices = new Choices(false, true);
-        ImportReport report = ok(take(STAFF, file, false));
+        ImportReport report = take(STAFF, file, false);
         assertThat(report.problems()).isEmpty();
         assertThat(report.counts()).isEqualTo(new ImportReport.Counts(0, 0, before.size(), 0, 0));
         assertThat(stored()).isEqualTo(before);
@@ -190,9 +189,7 @@ class ReservationExportTest extends ReservationImportFixture {
 
     /** Returns every figure that reports and totals are made of, for a fixed time. */
     private List<String> totals() {
-        var calendar = ok(one.gateway
-                .read(call(STAFF), state -> state.calendars().at(Scope.ALL))
-                .join());
+        var calendar = one.gateway.read(call(STAFF), state -> state.calendars().at(Scope.ALL));
         List<String> amounts = new ArrayList<>();
         var figures = new ReservationFigures(
                 LocalDays.of(calendar.zone()),
@@ -203,21 +200,17 @@ class ReservationExportTest extends ReservationImportFixture {
     }
 
     private ReservationId sitDown(int user, int seat) {
-        ok(propose(
+        propose(
                 STAFF,
-                new LibraryCommand.SitDown(new UserId(user), new SeatId(seat), ago(-180), Optional.of(Proof.DESK))));
+                new LibraryCommand.SitDown(new UserId(user), new SeatId(seat), ago(-180), Optional.of(Proof.DESK)));
         return newest();
     }
 
     private ReservationId reserve(int seat, int inMinutes, PartyRequest party) {
-        ok(propose(
+        propose(
                 STAFF,
                 new LibraryCommand.Reserve(
-                        ALICE.user(),
-                        new SeatId(seat),
-                        new Slot(ago(-inMinutes), ago(-inMinutes - 60)),
-                        false,
-                        party)));
+                        ALICE.user(), new SeatId(seat), new Slot(ago(-inMinutes), ago(-inMinutes - 60)), false, party));
         return newest();
     }
 
@@ -230,8 +223,6 @@ class ReservationExportTest extends ReservationImportFixture {
     }
 
     private byte[] export(String first, String last, boolean excel) {
-        return ok(one.exports
-                .reservations(call(STAFF), ok(ReservationExport.Days.of(first, last)), excel)
-                .join());
+        return one.exports.reservations(call(STAFF), ReservationExport.Days.of(first, last), excel);
     }
 }

@@ -1,7 +1,5 @@
 package dlsms.feature.imports.reservations;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import dlsms.core.model.Actor;
 import dlsms.core.model.Outcome;
@@ -19,7 +17,6 @@ import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
 import dlsms.feature.settings.TimeZones;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -54,14 +51,13 @@ public abstract class ReservationImportFixture {
         one = TestNode.withSampleData(folder);
         var berlin =
                 new LibraryCommand.UsualHours(TimeZones.offsetTable("Europe/Berlin", one.clock.now()), new TreeMap<>());
-        ok(propose(
+        propose(
                 STAFF,
                 new LibraryCommand.SetOpeningHours(
-                        Scope.ALL, Optional.of(berlin), new TreeMap<>(), new TreeSet<>(), false)));
+                        Scope.ALL, Optional.of(berlin), new TreeMap<>(), new TreeSet<>(), false));
         for (int seat : List.of(5, 30)) {
             var label = SeatChange.builder().label("A5").build();
-            ok(propose(
-                    STAFF, new LibraryCommand.ChangeSeat(new SeatId(seat), label, LibraryCommand.WhenReserved.REFUSE)));
+            propose(STAFF, new LibraryCommand.ChangeSeat(new SeatId(seat), label, LibraryCommand.WhenReserved.REFUSE));
         }
     }
 
@@ -77,8 +73,7 @@ public abstract class ReservationImportFixture {
 
     public List<Reservation> stored() {
         List<Reservation> all = new ArrayList<>();
-        ok(one.gateway.read(call(STAFF), ReservationData::of).join())
-                .scan(one.gateway.machine(), Instant.EPOCH, all::add);
+        one.gateway.read(call(STAFF), ReservationData::of).scan(one.gateway.machine(), Instant.EPOCH, all::add);
         all.sort(Comparator.comparing(Reservation::id));
         return all;
     }
@@ -94,35 +89,26 @@ public abstract class ReservationImportFixture {
     }
 
     public ImportReport take(String table, boolean previewOnly) {
-        return ok(take(STAFF, table.getBytes(StandardCharsets.UTF_8), previewOnly));
+        return take(STAFF, table.getBytes(StandardCharsets.UTF_8), previewOnly);
     }
 
-    Result<ImportReport> take(Actor actor, byte[] file, boolean previewOnly) {
-        return one.imports
-                .importFile(
-                        call(actor),
-                        Imports.Kind.RESERVATIONS,
-                        new Upload(ByteString.copyFrom(file), ""),
-                        choices.toOptions(previewOnly))
-                .join();
+    ImportReport take(Actor actor, byte[] file, boolean previewOnly) {
+        return one.imports.importFile(
+                call(actor),
+                Imports.Kind.RESERVATIONS,
+                new Upload(ByteString.copyFrom(file), ""),
+                choices.toOptions(previewOnly));
     }
 
-    public Result<Outcome> propose(Actor actor, LibraryCommand command) {
-        return one.gateway
-                .propose(call(actor), command, Outcome.class, outcome -> outcome)
-                .join();
+    public Outcome propose(Actor actor, LibraryCommand command) {
+        return one.gateway.propose(call(actor), command, Outcome.class);
     }
 
     int read(Function<LibraryState, Integer> query) {
-        return ok(one.gateway.read(call(STAFF), query).join());
+        return one.gateway.read(call(STAFF), query);
     }
 
     static Call call(Actor actor) {
         return new Call(actor, "", Duration.ofSeconds(30), Call.Freshness.LINEARIZABLE);
-    }
-
-    public static <T> T ok(Result<T> result) {
-        assertThat(result).isInstanceOf(Result.Ok.class);
-        return ((Result.Ok<T>) result).value();
     }
 }

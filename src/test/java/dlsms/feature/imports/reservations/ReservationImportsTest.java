@@ -1,5 +1,6 @@
 package dlsms.feature.imports.reservations;
 
+import static dlsms.service.UseCaseCalls.rejection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,8 +24,6 @@ import dlsms.feature.reports.Reports;
 import dlsms.feature.reservations.ReservationList;
 import dlsms.feature.reservations.ReservationProtos;
 import dlsms.integration.sheet.SheetWriter;
-import dlsms.service.Failure;
-import dlsms.service.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -42,7 +41,7 @@ class ReservationImportsTest extends ReservationImportFixture {
 
     @Test
     void reservationIsRecognizedInEveryFileFormatAndAddedOnce() {
-        ok(propose(STAFF, new NameRetentionCommand.KeepNames(0))); // or a sweep may delete the old row meanwhile
+        propose(STAFF, new NameRetentionCommand.KeepNames(0)); // or a sweep may delete the old row meanwhile
         String plain = """
                 student_id,branch,label,start,end,status,created,checked_in
                 S2021001,Main Library,A5,2023-07-13 22:00,2023-07-14 01:30,completed,2023-07-12 18:20,22:04
@@ -51,10 +50,9 @@ class ReservationImportsTest extends ReservationImportFixture {
         assertThat(read(state -> state.lastIds().reservation())).isZero();
         assertThat(take(plain, false).done()).isTrue();
 
-        Reservation added = ok(one.useCases
-                        .reservationList()
-                        .newest(call(STAFF), "", 10, 0)
-                        .join())
+        Reservation added = one.useCases
+                .reservationList()
+                .newest(call(STAFF), "", 10, 0)
                 .getFirst()
                 .reservation();
         assertThat(added.seat()).isEqualTo(new SeatId(5));
@@ -75,7 +73,7 @@ class ReservationImportsTest extends ReservationImportFixture {
                         assertThat(take(form, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 1, 0, 0)));
         byte[] workbook = SheetWriter.write(
                 plain.lines().map(line -> List.of(line.split(","))).toList(), true);
-        assertThat(ok(take(STAFF, workbook, false)).counts().unchanged()).isOne();
+        assertThat(take(STAFF, workbook, false).counts().unchanged()).isOne();
     }
 
     @Test
@@ -122,18 +120,16 @@ class ReservationImportsTest extends ReservationImportFixture {
                 1,
                 BookingRule.WEEK_RESERVATIONS_MAX,
                 1));
-        ok(propose(STAFF, new LibraryCommand.SetBookingRules(Scope.ALL, strict)));
+        propose(STAFF, new LibraryCommand.SetBookingRules(Scope.ALL, strict));
         String rows = row(1, 1, 2, "completed") + row(2, 4, 5, "no-show") + row(3, 6, 7, "cancelled");
 
         assertThat(take(TITLES + rows, false).counts().added()).isEqualTo(3);
         assertThat(one.personalNotices().forMessages(0).notices()).isEmpty();
         Instant now = one.clock.now();
-        ok(propose(ALICE, new LibraryCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(now, now.plusSeconds(60)))));
-        assertThat(take(ALICE, (TITLES + row(4, 1, 2, "completed")).getBytes(StandardCharsets.UTF_8), false))
-                .isInstanceOfSatisfying(
-                        Result.Failed.class,
-                        failed -> assertThat(failed.failure())
-                                .isEqualTo(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())));
+        propose(ALICE, new LibraryCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(now, now.plusSeconds(60))));
+        assertThat(rejection(() ->
+                        take(ALICE, (TITLES + row(4, 1, 2, "completed")).getBytes(StandardCharsets.UTF_8), false)))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
     /**
@@ -143,7 +139,7 @@ class ReservationImportsTest extends ReservationImportFixture {
     @Test
     void importingOlderHistoryDoesNotHideNewerReservations() {
         int days = 1_440;
-        ok(propose(STAFF, new NameRetentionCommand.KeepNames(0)));
+        propose(STAFF, new NameRetentionCommand.KeepNames(0));
         take(
                 TITLES + row(1, 3 * days, 3 * days + 120, "completed") + row(2, 3 * days, 3 * days + 60, "no-show"),
                 false);
@@ -154,23 +150,18 @@ class ReservationImportsTest extends ReservationImportFixture {
         assertThat(take(TITLES + old, false).counts().unchanged()).isEqualTo(1_200);
 
         Optional<LocalDate> any = Optional.empty();
-        List<BranchReport.Area> areas = ok(one.useCases
-                        .reports()
-                        .build(call(STAFF), MAIN, new Reports.Days(any, any))
-                        .join())
+        List<BranchReport.Area> areas = one.useCases
+                .reports()
+                .build(call(STAFF), MAIN, new Reports.Days(any, any))
                 .areas();
         assertThat(List.of(areas.getLast().used(), areas.getLast().noShows())).containsExactly(1, 1);
         assertThat(areas.getLast().total().used()).isEqualTo(120);
         var shorter = new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 90)));
-        var trial = ok(
-                one.useCases.ruleTrials().run(call(STAFF), List.of(shorter), 0).join());
+        var trial = one.useCases.ruleTrials().run(call(STAFF), List.of(shorter), 0);
         assertThat(List.of(trial.reservations(), trial.refusedCount())).containsExactly(2, 1);
         var then =
                 new ReservationList.BranchQuery(MAIN, Optional.empty(), new Slot(ago(4 * days), ago(0)), true, 0, 10);
-        assertThat(ok(one.useCases
-                        .reservationList()
-                        .listForBranch(call(STAFF), then)
-                        .join()))
+        assertThat(one.useCases.reservationList().listForBranch(call(STAFF), then))
                 .hasSize(2);
     }
 
@@ -181,7 +172,7 @@ class ReservationImportsTest extends ReservationImportFixture {
         assertThat(one.gateway.machine().readPastReservation(new ReservationId(2)))
                 .isPresent();
 
-        ok(propose(STAFF, new LibraryCommand.SetRetention(2)));
+        propose(STAFF, new LibraryCommand.SetRetention(2));
         await().until(() ->
                 one.gateway.machine().readPastReservationsOf(ALICE.user(), 10).isEmpty());
         ImportReport again = take(table, false);
@@ -202,7 +193,7 @@ class ReservationImportsTest extends ReservationImportFixture {
     void importSkipsDaysThatAreAlreadyInTheTotals() {
         String table = TITLES + row(5, 14_400, 14_460, "completed") + row(6, 14_400, 14_460, "no-show");
         assertThat(take(table, false).counts().added()).isEqualTo(2);
-        ok(propose(STAFF, new NameRetentionCommand.KeepNames(2)));
+        propose(STAFF, new NameRetentionCommand.KeepNames(2));
         await().until(() ->
                 one.gateway.machine().history().nameRetention().droppedBefore().isAfter(ago(14_400)));
         ImportReport again = take(table + row(5, 28_800, 28_860, "completed"), false);
@@ -212,21 +203,15 @@ class ReservationImportsTest extends ReservationImportFixture {
 
     @Test
     void importIsRefusedIfItWouldReadTooManyReservationsFromDisk() {
-        assertThat(propose(
-                        STAFF, new ImportReservations(List.of(), -ImportReservations.UNCOMPARED_RESERVATIONS_MAX - 1)))
-                .isInstanceOfSatisfying(
-                        Result.Failed.class,
-                        failed -> assertThat(failed.failure())
-                                .isEqualTo(new Failure.Rejected(
-                                        Refusal.limitReached("uncomparedReservationsMax", 5_000))));
+        assertThat(rejection(() -> propose(
+                        STAFF, new ImportReservations(List.of(), -ImportReservations.UNCOMPARED_RESERVATIONS_MAX - 1))))
+                .isEqualTo(Refusal.limitReached("uncomparedReservationsMax", 5_000));
     }
 
     @Test
     void peopleAreFoundByIdEmailOrCardAndOthersCountWithoutAName() {
         var people = ByteString.copyFromUtf8("student_id,name,email,card\nada,Ada,ada@uni.example,0077\n");
-        ok(one.imports
-                .importFile(call(STAFF), Imports.Kind.PEOPLE, new Upload(people, ""), Choices.IMPORT)
-                .join());
+        one.imports.importFile(call(STAFF), Imports.Kind.PEOPLE, new Upload(people, ""), Choices.IMPORT);
         String titles = "student_id,email,card,name,number,start,end\n";
         List<String> who = List.of("ada,,,", "old,ADA@uni.example,,", ",,77,", "left,,,", ",,,Ada", ",,,");
         String table = titles
@@ -238,22 +223,19 @@ class ReservationImportsTest extends ReservationImportFixture {
         assertThat(stored())
                 .extracting(Reservation::isAnonymous)
                 .containsExactly(false, false, false, true, true, true);
-        var newest =
-                ok(one.useCases.reservationList().newest(call(STAFF), "", 10, 0).join());
+        var newest = one.useCases.reservationList().newest(call(STAFF), "", 10, 0);
         assertThat(newest)
                 .extracting(each -> ReservationProtos.of(each).getStudentId())
                 .containsOnly("ada", "");
         assertThat(take(table, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 6, 0, 0));
-        var report = ok(one.useCases
-                .reports()
-                .build(call(STAFF), MAIN, new Reports.Days(Optional.empty(), Optional.empty()))
-                .join());
+        var report =
+                one.useCases.reports().build(call(STAFF), MAIN, new Reports.Days(Optional.empty(), Optional.empty()));
         assertThat(report.areas().stream().mapToInt(BranchReport.Area::used).sum())
                 .isEqualTo(6);
         assertThat(take(titles + "S2021001,,77,,7" + hours(-9, -8), true).problems())
                 .extracting(ImportReport.Problem::text)
                 .containsExactly("'77' and 'S2021001' belong to different accounts");
-        ok(propose(STAFF, new NameRetentionCommand.KeepNames(1)));
+        propose(STAFF, new NameRetentionCommand.KeepNames(1));
         await().until(() -> stored().isEmpty());
     }
 

@@ -1,5 +1,6 @@
 package dlsms.feature.imports.table;
 
+import static dlsms.service.UseCaseCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,13 +21,16 @@ import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permit;
 import dlsms.net.gate.Permits;
 import dlsms.net.gate.TrustedProxies;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
-import dlsms.service.Result;
+import dlsms.service.FailureException;
 import dlsms.service.TestNode;
+import dlsms.service.UseCaseCalls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +38,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +76,8 @@ class ImportQueueTest {
     @Test
     void importWaitsForItsTurnAndOutlivesItsCaller() {
         occupy(() -> false);
-        var report = imports.importFile(call("term", gone::get), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT);
+        var report = enqueue(
+                "term", () -> imports.importFile(call("term", gone::get), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT));
         gone.set(true);
         Permit other = permits.acquireUpload();
         other.addBytes(Limit.UPLOAD_BYTES.max());
@@ -82,9 +88,7 @@ class ImportQueueTest {
 
         release.countDown();
 
-        assertThat(value(report.join()).codes())
-                .hasSize(2)
-                .isEqualTo(value(imports.codes(call(""), "term").join()));
+        assertThat(Blocking.await(report).codes()).hasSize(2).isEqualTo(imports.codes(call(""), "term"));
         assertThat(progress("term").step()).isEqualTo(Step.DONE);
         assertThat(progress("term").counts().orElseThrow().added()).isEqualTo(2);
         await().atMost(Duration.ofMinutes(1)).until(() -> !other.isTooLarge());
@@ -96,9 +100,8 @@ class ImportQueueTest {
         assertThat(progress("first").rowsDone()).isEqualTo(3);
         gone.set(true);
 
-        assertThat(running.join()).isInstanceOf(Result.Failed.class);
-        assertThat(value(imports.importFile(call(""), Imports.Kind.PEOPLE, PEOPLE, Choices.PREVIEW)
-                                .join())
+        assertThat(failure(() -> Blocking.await(running))).isInstanceOf(Failure.Unavailable.class);
+        assertThat(imports.importFile(call(""), Imports.Kind.PEOPLE, PEOPLE, Choices.PREVIEW)
                         .counts()
                         .added())
                 .isEqualTo(2);
@@ -109,8 +112,7 @@ class ImportQueueTest {
         var large = occupy(() -> false);
         var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
 
-        assertThat(value(imports.importFile(call(""), Imports.Kind.PEOPLE, person, Choices.IMPORT)
-                                .join())
+        assertThat(imports.importFile(call(""), Imports.Kind.PEOPLE, person, Choices.IMPORT)
                         .codes())
                 .hasSize(1);
         assertThat(large).isNotDone();
@@ -118,20 +120,18 @@ class ImportQueueTest {
 
     @Test
     void smallImportsDoNotDisplaceTheResultOfALargeOne() {
-        imports.importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT)
-                .join();
+        imports.importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT);
         var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
         IntStream.range(0, 21)
-                .forEach(at -> imports.importFile(call("form" + at), Imports.Kind.PEOPLE, person, Choices.IMPORT)
-                        .join());
+                .forEach(at -> imports.importFile(call("form" + at), Imports.Kind.PEOPLE, person, Choices.IMPORT));
 
         assertThat(progress("term").step()).isEqualTo(Step.DONE);
-        assertThat(queue.progress(call(""), "form0")).isInstanceOf(Result.Failed.class);
+        assertThat(failure(() -> progress("form0"))).isInstanceOf(Failure.ImportUnknown.class);
     }
 
     @Test
     void causeOfAFailedComparisonCanBeLookedUp() {
-        new MissingUserFinder(queue).find(call("list"), PEOPLE).join();
+        failure(() -> new MissingUserFinder(queue).find(call("list"), PEOPLE));
 
         assertThat(progress("list").failure()).asString().contains("nobody in the table has an account");
     }
@@ -139,41 +139,39 @@ class ImportQueueTest {
     @Test
     void fullQueueRefusesWithTheNameOfItsLimit() {
         occupy(() -> false);
-        IntStream.range(1, ImportQueue.JOBS_MAX).forEach(at -> queue.preview(call(""), PEOPLE, job -> at));
+        IntStream.range(1, ImportQueue.JOBS_MAX)
+                .forEach(at -> enqueue("preview" + at, () -> queue.preview(call("preview" + at), PEOPLE, job -> at)));
 
-        assertThat(queue.preview(call(""), PEOPLE, job -> 0).join()).asString().contains("Busy", "importsMax");
+        assertThat(failure(() -> queue.preview(call(""), PEOPLE, job -> 0)))
+                .asString()
+                .contains("Busy", "importsMax");
     }
 
     @Test
     void exportIsRefusedUntilALargeImportHasEnded() {
         var large = occupy(() -> false);
-        assertThat(queue.export(call(""), job -> new byte[1]).getNow(null))
+        assertThat(failure(() -> queue.export(call(""), job -> new byte[1])))
                 .asString()
                 .contains("Busy", "largeTablesMax");
 
         release.countDown();
-        large.join();
-        assertThat(value(queue.export(call(""), job -> new byte[1]).join())).hasSize(1);
+        Blocking.await(large);
+        assertThat(queue.export(call(""), job -> new byte[1])).hasSize(1);
     }
 
     @Test
     void importThatFailedPartwayKeepsItsCodesAndIsCompletedOnAnotherNode() {
-        queue.submit(call("term"), "PEOPLE", PEOPLE, Choices.IMPORT, job -> {
-                    var table = new PeopleTable();
-                    var row = new LibraryCommand.UserRow("N1", UserChange.NONE, "");
-                    job.write(table.command(
-                            List.of(table.withCode(row, new ImportCodes(one.gateway, job.user(), job.id())))));
-                    throw new ImportJob.Stopped(new Failure.NotNow("the disk is full"));
-                })
-                .join();
+        failure(() -> queue.submit(call("term"), "PEOPLE", PEOPLE, Choices.IMPORT, job -> {
+            var table = new PeopleTable();
+            var row = new LibraryCommand.UserRow("N1", UserChange.NONE, "");
+            job.write(table.command(List.of(table.withCode(row, new ImportCodes(one.gateway, job.user(), job.id())))));
+            throw new FailureException(new Failure.NotNow("the disk is full"));
+        }));
         assertThat(progress("term").failure()).contains(new Failure.NotNow("the disk is full"));
 
         Imports elsewhere = one.imports; // has another queue
-        List<ImportReport.AccountCode> first =
-                value(elsewhere.codes(call(""), "term").join());
-        ImportReport rest = value(elsewhere
-                .importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT)
-                .join());
+        List<ImportReport.AccountCode> first = elsewhere.codes(call(""), "term");
+        ImportReport rest = elsewhere.importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT);
 
         assertThat(first).extracting(ImportReport.AccountCode::studentId).containsExactly("N1");
         assertThat(rest.codes())
@@ -186,39 +184,40 @@ class ImportQueueTest {
     void waitingImportStopsWhenItsCallersRoleIsWithdrawn() {
         Call byAlice = call("term").withActor(giveAlice(Role.STAFF));
         occupy(() -> false);
-        var report = imports.importFile(byAlice, Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT);
+        var report = UseCaseCalls.start(() -> imports.importFile(byAlice, Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT));
+        awaitAdmitted(byAlice, "term");
 
         giveAlice(Role.STUDENT);
         release.countDown();
 
-        assertThat(report.join()).asString().contains("NOT_ALLOWED");
-        assertThat(value(imports.codes(byAlice, "term").join())).isEmpty();
+        assertThat(failure(() -> Blocking.await(report))).asString().contains("NOT_ALLOWED");
+        assertThat(imports.codes(byAlice, "term")).isEmpty();
     }
 
     @Test
     void runningImportStopsBeforeItsNextWriteWhenItsCallersRoleIsWithdrawn() {
-        var report =
+        Failure failure = failure(() ->
                 queue.submit(call("term").withActor(giveAlice(Role.STAFF)), "PEOPLE", PEOPLE, Choices.IMPORT, job -> {
                     giveAlice(Role.STUDENT);
                     job.write(
                             new PeopleTable().command(List.of(new LibraryCommand.UserRow("N1", UserChange.NONE, ""))));
                     return ImportReport.ofUnreadableFile("the write was accepted");
-                });
+                }));
 
-        assertThat(report.join()).asString().contains("NOT_ALLOWED");
+        assertThat(failure).asString().contains("NOT_ALLOWED");
     }
 
     private Actor giveAlice(Role role) {
         var user = new UserId(1);
         var command = new LibraryCommand.ChangeUser(user, UserChange.NONE.role(Optional.of(role)));
-        value(one.gateway.propose(call(""), command, answer -> true).join());
+        one.gateway.propose(call(""), command);
         return new Actor(user, role, "Alice");
     }
 
     /** Starts a preview that runs until the test releases it. */
-    private CompletableFuture<Result<Boolean>> occupy(BooleanSupplier isGone) {
+    private CompletableFuture<Boolean> occupy(BooleanSupplier isGone) {
         var began = new CompletableFuture<Boolean>();
-        var result = queue.preview(call("first", isGone), PEOPLE, job -> {
+        var result = UseCaseCalls.start(() -> queue.preview(call("first", isGone), PEOPLE, job -> {
             job.reportProgress(Step.CHECKING, 3, 10);
             began.complete(true);
             try {
@@ -226,13 +225,24 @@ class ImportQueueTest {
             } catch (InterruptedException e) {
                 throw new CancellationException();
             }
-        });
-        began.join();
+        }));
+        Blocking.await(began);
         return result;
     }
 
+    /** Starts a job, and returns once it is in the queue. */
+    private <T> CompletableFuture<T> enqueue(String id, Supplier<T> job) {
+        CompletableFuture<T> result = UseCaseCalls.start(job);
+        awaitAdmitted(call(""), id);
+        return result;
+    }
+
+    private void awaitAdmitted(Call caller, String id) {
+        await().ignoreException(FailureException.class).until(() -> queue.progress(caller, id), Objects::nonNull);
+    }
+
     private ImportProgress progress(String id) {
-        return value(queue.progress(call(""), id));
+        return queue.progress(call(""), id);
     }
 
     private static Call call(String id) {
@@ -242,9 +252,5 @@ class ImportQueueTest {
     private static Call call(String id, BooleanSupplier isGone) {
         var staff = new Actor(new UserId(0), Role.STAFF, "operator");
         return new Call(staff, id, Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE, isGone, CallerAddress.UNKNOWN);
-    }
-
-    private static <T> T value(Result<T> result) {
-        return ((Result.Ok<T>) result).value();
     }
 }

@@ -110,10 +110,7 @@ class LoanMailsTest {
     }
 
     private void propose(LibraryCommand command) {
-        MessageDispatcher.valueOrThrow(node.testNode
-                .gateway
-                .propose(Call.bySystem("", MessageDispatcher.TIMEOUT), command, answer -> true)
-                .join());
+        node.testNode.gateway.propose(Call.bySystem("", MessageDispatcher.TIMEOUT), command);
     }
 
     @AfterEach

@@ -85,11 +85,9 @@ class MessageAccuracyTest extends MessageProducerFixture {
 
     @Test
     void placeNamesAreInTheRecipientsLanguage() {
-        Seat seat = MessageDispatcher.valueOrThrow(node.gateway
-                .read(
-                        Call.bySystem("", Duration.ofSeconds(20)),
-                        state -> state.seat(SEAT).orElseThrow())
-                .join());
+        Seat seat = node.gateway.read(
+                Call.bySystem("", Duration.ofSeconds(20)),
+                state -> state.seat(SEAT).orElseThrow());
         var names = new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
                 .with(new TreeMap<>(Map.of("de", "Lesesaal", "zh", "阅览室")));
         does(Actor.SYSTEM, new LibraryCommand.ChangePlace(Scope.of(seat), names));
@@ -130,9 +128,8 @@ class MessageAccuracyTest extends MessageProducerFixture {
         awaitLetters(PersonalNotice.Kind.SEAT_FREE);
 
         PersonalNotice mailed = mail.letters.getFirst().notice();
-        PersonalNotice forWebhooks = MessageDispatcher.valueOrThrow(node.gateway
-                .read(Call.bySystem("", Duration.ofSeconds(20)), state -> new NoticeUpdates(state).forWebhook(mailed))
-                .join());
+        PersonalNotice forWebhooks = node.gateway.read(
+                Call.bySystem("", Duration.ofSeconds(20)), state -> new NoticeUpdates(state).forWebhook(mailed));
         assertThat(mailed.period()).contains(new Slot(inHours(2), inHours(5)));
         assertThat(forWebhooks.period()).contains(wanted);
     }

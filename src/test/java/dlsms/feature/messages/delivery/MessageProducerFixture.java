@@ -16,11 +16,9 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.messages.RecordingSender;
 import dlsms.feature.messages.text.LinkFactory;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,9 +97,7 @@ public abstract class MessageProducerFixture {
 
     public Outcome does(Actor actor, LibraryCommand command) {
         var call = new Call(actor, "", Duration.ofSeconds(20), Call.Freshness.LINEARIZABLE);
-        var result = node.gateway.propose(call, command, CommandAnswer::outcome).join();
-        assertThat(result).isInstanceOf(Result.Ok.class);
-        return MessageDispatcher.valueOrThrow(result);
+        return node.gateway.propose(call, command).outcome();
     }
 
     Reservation reserve(UserId user, Instant start) {
@@ -128,9 +124,7 @@ public abstract class MessageProducerFixture {
     }
 
     <R> R read(Function<MessageQueue, R> query) {
-        return MessageDispatcher.valueOrThrow(node.gateway
-                .read(Call.bySystem("", Duration.ofSeconds(20)), state -> query.apply(state.messages()))
-                .join());
+        return node.gateway.read(Call.bySystem("", Duration.ofSeconds(20)), state -> query.apply(state.messages()));
     }
 
     void awaitAllSent() {

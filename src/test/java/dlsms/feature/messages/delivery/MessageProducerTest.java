@@ -19,12 +19,13 @@ import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.mail.CalendarUpdate;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageText;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.UseCaseCalls;
 import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
@@ -281,9 +282,8 @@ class MessageProducerTest extends MessageProducerFixture {
                 .pollInterval(Duration.ofMillis(10))
                 .untilAsserted(() -> {
                     courier.createAndSend();
-                    var found = queues.recentAnnouncements(Call.bySystem("", MessageDispatcher.TIMEOUT))
-                            .join();
-                    assertThat(MessageDispatcher.valueOrThrow(found).orElseThrow())
+                    var found = queues.recentAnnouncements(Call.bySystem("", MessageDispatcher.TIMEOUT));
+                    assertThat(found.orElseThrow())
                             .map(each -> List.of(
                                     each.announcement().people().size(),
                                     each.announcement().told().size(),
@@ -324,8 +324,7 @@ class MessageProducerTest extends MessageProducerFixture {
         var address = UserChange.ofBasicFields(Optional.of("Somebody"), Optional.empty(), Optional.empty())
                 .with(ProfileField.EMAIL, Optional.of("somebody@uni.example"));
         Call call = Call.bySystem("", Duration.ofMinutes(1));
-        int first = MessageDispatcher.valueOrThrow(
-                node.gateway.read(call, state -> state.users().size() + 1).join());
+        int first = node.gateway.read(call, state -> state.users().size() + 1);
         Instant start = inHours(24);
         for (int from = 0; from < people; from += 100) {
             var rows =
@@ -336,10 +335,10 @@ class MessageProducerTest extends MessageProducerFixture {
                         Instant hour = start.plus(Duration.ofHours(i / 50));
                         var reserve = new LibraryCommand.Reserve(
                                 new UserId(first + i), new SeatId(1 + i % 50), new Slot(hour, hour.plusSeconds(3_600)));
-                        return node.gateway.propose(call, reserve, CommandAnswer::outcome);
+                        return UseCaseCalls.start(() -> node.gateway.propose(call, reserve));
                     })
                     .toList()
-                    .forEach(answer -> MessageDispatcher.valueOrThrow(answer.join()));
+                    .forEach(Blocking::await);
         }
         switchOn();
         mail.refuseOnce();

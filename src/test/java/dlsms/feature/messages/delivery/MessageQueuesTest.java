@@ -29,8 +29,8 @@ import dlsms.feature.messages.webhook.WebhookSender;
 import dlsms.feature.messages.webhook.WebhookSettings;
 import dlsms.http.LogCapture;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
+import dlsms.service.UseCaseCalls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -103,40 +103,33 @@ class MessageQueuesTest {
 
     private Webhook add(String name, String... extraKinds) {
         String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/seats";
-        return MessageDispatcher.valueOrThrow(
-                queues.setWebhook(CALL, name, url, List.of(extraKinds)).join());
+        return queues.setWebhook(CALL, name, url, List.of(extraKinds));
     }
 
     @Test
     void retriesReturnTheStoredSecretAndRemoveOnlyOnce() {
         String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/seats";
         Call adding = CALL.withRequestId("add").withInputHash("01");
-        Webhook added = MessageDispatcher.valueOrThrow(
-                queues.setWebhook(adding, "sms", url, List.of()).join());
-        assertThat(MessageDispatcher.valueOrThrow(
-                                queues.setWebhook(adding, "sms", url, List.of()).join())
-                        .secret())
-                .isEqualTo(added.secret());
+        Webhook added = queues.setWebhook(adding, "sms", url, List.of());
+        assertThat(queues.setWebhook(adding, "sms", url, List.of()).secret()).isEqualTo(added.secret());
 
         Call removing = CALL.withRequestId("remove").withInputHash("02");
-        assertThat(queues.removeWebhook(removing, "sms").join().basis().replayed())
-                .isFalse();
-        assertThat(queues.removeWebhook(removing, "sms").join()).isInstanceOf(Result.Ok.class);
+        queues.removeWebhook(removing, "sms");
+        assertThat(removing.basis().isReplayed()).isFalse();
+        assertThat(queues.removeWebhook(removing, "sms")).isEqualTo("sms");
     }
 
     private void reserve() {
         Instant start = node.gateway.now().plusSeconds(3_600);
         var command =
                 new LibraryCommand.Reserve(new UserId(3), new SeatId(5), new Slot(start, start.plusSeconds(3_600)));
-        MessageDispatcher.valueOrThrow(
-                node.gateway.propose(CALL, command, answer -> true).join());
+        node.gateway.propose(CALL, command);
     }
 
     private void awaitFailedAttempt() {
         await().until(() -> {
             courier.createAndSend();
-            return MessageDispatcher.valueOrThrow(queues.status(CALL).join()).listed().stream()
-                    .anyMatch(message -> message.attempts() == 1);
+            return queues.status(CALL).listed().stream().anyMatch(message -> message.attempts() == 1);
         });
     }
 
@@ -159,17 +152,16 @@ class MessageQueuesTest {
                         .create(lifted, "1")
                         .map(QueuedMessage::target)
                         .toList());
-        assertThat(MessageDispatcher.valueOrThrow(receivers.join())).containsExactly("new");
-        assertThat(queues.setWebhook(CALL, "typo", "http://127.0.0.1/", List.of("pause_lift"))
-                        .join()
+        assertThat(receivers).containsExactly("new");
+        assertThat(UseCaseCalls.failure(
+                                () -> queues.setWebhook(CALL, "typo", "http://127.0.0.1/", List.of("pause_lift")))
                         .toString())
                 .contains("'pause_lift' is not one of [", "PAUSE_LIFTED");
     }
 
     private void does(Actor actor, LibraryCommand command) {
         var call = new Call(actor, "", Duration.ofSeconds(20), Call.Freshness.LINEARIZABLE);
-        MessageDispatcher.valueOrThrow(
-                node.gateway.propose(call, command, answer -> true).join());
+        node.gateway.propose(call, command);
     }
 
     /** Waits for a webhook's messages, each given as its kind, reservation, first reservation and replaced one. */
@@ -180,9 +172,7 @@ class MessageQueuesTest {
                             .filter(id -> id.endsWith(webhook))
                             .map(id -> summary(bodies.get(id))))
                     .containsExactlyInAnyOrder(expected);
-            assertThat(MessageDispatcher.valueOrThrow(queues.status(CALL).join())
-                            .total())
-                    .isZero();
+            assertThat(queues.status(CALL).total()).isZero();
         });
     }
 
@@ -228,7 +218,7 @@ class MessageQueuesTest {
         awaitMessages("new", all);
         awaitMessages("old", "moved 3 of 1 replaces 2");
         bodies.clear();
-        queues.replay(CALL, "new", Instant.EPOCH).join();
+        queues.replay(CALL, "new", Instant.EPOCH);
         awaitMessages("new", all);
     }
 
@@ -239,8 +229,7 @@ class MessageQueuesTest {
                 Actor.SYSTEM,
                 new LibraryCommand.ChooseMessages(
                         ann, new TreeMap<>(Map.of(ProfileField.MESSAGES, "reservations:mail"))));
-        User user = MessageDispatcher.valueOrThrow(
-                node.gateway.read(CALL, state -> state.user(ann).orElseThrow()).join());
+        User user = node.gateway.read(CALL, state -> state.user(ann).orElseThrow());
 
         assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.OWN_RESERVED, MessageDefaults.BUILT_IN))
                 .isNotEmpty();
@@ -255,13 +244,10 @@ class MessageQueuesTest {
         reserve();
         await().until(() -> {
             courier.createAndSend();
-            int queued =
-                    MessageDispatcher.valueOrThrow(queues.status(CALL).join()).total();
+            int queued = queues.status(CALL).total();
             return ids.size() == 1 && queued == 0;
         });
-        assertThat(MessageDispatcher.valueOrThrow(
-                        queues.replay(CALL, "sms", before).join()))
-                .isEqualTo(new MessageQueues.ReplayResult(1, Optional.empty()));
+        assertThat(queues.replay(CALL, "sms", before)).isEqualTo(new MessageQueues.ReplayResult(1, Optional.empty()));
         awaitIds(ids.getFirst(), ids.getFirst());
     }
 
@@ -272,15 +258,13 @@ class MessageQueuesTest {
         reserve();
         await().untilAsserted(() -> {
             courier.createAndSend();
-            assertThat(MessageDispatcher.valueOrThrow(queues.webhooks(CALL).join()))
+            assertThat(queues.webhooks(CALL))
                     .singleElement()
                     .satisfies(off -> assertThat(off.problem()).contains("410"));
         });
-        assertThat(queues.replay(CALL, "sms", Instant.EPOCH).join()).isInstanceOf(Result.Failed.class);
+        UseCaseCalls.failure(() -> queues.replay(CALL, "sms", Instant.EPOCH));
         assertThat(add("sms").secret()).isNotEqualTo(first.secret());
-        assertThat(MessageDispatcher.valueOrThrow(queues.webhooks(CALL).join()))
-                .singleElement()
-                .matches(Webhook::isEnabled);
+        assertThat(queues.webhooks(CALL)).singleElement().matches(Webhook::isEnabled);
     }
 
     /** A receiver may reject one message and still want the others. */
@@ -294,23 +278,19 @@ class MessageQueuesTest {
         Instant start = node.gateway.now().plus(Duration.ofDays(1));
         var command =
                 new LibraryCommand.Reserve(new UserId(4), new SeatId(6), new Slot(start, start.plusSeconds(3_600)));
-        MessageDispatcher.valueOrThrow(
-                node.gateway.propose(CALL, command, answer -> true).join());
+        node.gateway.propose(CALL, command);
         await().until(() -> {
             courier.createAndSend();
-            return ids.size() == 2
-                    && MessageDispatcher.valueOrThrow(queues.status(CALL).join())
-                                    .total()
-                            == 1;
+            return ids.size() == 2 && queues.status(CALL).total() == 1;
         });
         status = 422;
         node.clock.advance(Duration.ofDays(3));
         await().until(() -> {
             courier.createAndSend(); // the reservations are now no-shows, which creates more messages
-            return MessageDispatcher.valueOrThrow(queues.status(CALL).join()).listed().stream()
+            return queues.status(CALL).listed().stream()
                     .noneMatch(message -> message.id().equals(ids.getFirst()));
         });
-        assertThat(MessageDispatcher.valueOrThrow(queues.webhooks(CALL).join())).allMatch(Webhook::isEnabled);
+        assertThat(queues.webhooks(CALL)).allMatch(Webhook::isEnabled);
     }
 
     @Test
@@ -324,9 +304,7 @@ class MessageQueuesTest {
                     .mapToObj(i -> MessageFactory.createWebhookMessage("away", old, "old" + i, later)
                             .withFailedAttempt(later, "away"))
                     .toList();
-            MessageDispatcher.valueOrThrow(node.gateway
-                    .propose(CALL, new MessagingCommand.QueueMessages(waiting), answer -> true)
-                    .join());
+            node.gateway.propose(CALL, new MessagingCommand.QueueMessages(waiting));
         }
         try (var log = new LogCapture()) {
             reserve();
@@ -342,13 +320,9 @@ class MessageQueuesTest {
     @Test
     void webhookTestReportsTheReceiversError() {
         add("sms");
-        assertThat(MessageDispatcher.valueOrThrow(
-                        queues.testWebhook(CALL, "sms").join()))
-                .isEmpty();
+        assertThat(queues.testWebhook(CALL, "sms")).isEmpty();
         status = 500;
-        assertThat(MessageDispatcher.valueOrThrow(
-                        queues.testWebhook(CALL, "sms").join()))
-                .isEqualTo("the receiver answered 500");
+        assertThat(queues.testWebhook(CALL, "sms")).isEqualTo("the receiver answered 500");
     }
 
     @Test
@@ -358,18 +332,14 @@ class MessageQueuesTest {
         reserve();
         awaitFailedAttempt();
         status = 200;
-        assertThat(MessageDispatcher.valueOrThrow(queues.retry(CALL).join())).isEqualTo(1);
+        assertThat(queues.retry(CALL)).isEqualTo(1);
         awaitIds(ids.getFirst(), ids.getFirst());
     }
 
     @Test
     void badNamesAndAddressesAreRefused() {
-        assertThat(queues.setWebhook(CALL, "a b", "http://127.0.0.1/", List.of())
-                        .join())
-                .isInstanceOf(Result.Failed.class);
-        assertThat(queues.setWebhook(CALL, "sms", "http://elsewhere.example/", List.of())
-                        .join())
-                .isInstanceOf(Result.Failed.class);
-        assertThat(queues.removeWebhook(CALL, "sms").join()).isInstanceOf(Result.Failed.class);
+        UseCaseCalls.failure(() -> queues.setWebhook(CALL, "a b", "http://127.0.0.1/", List.of()));
+        UseCaseCalls.failure(() -> queues.setWebhook(CALL, "sms", "http://elsewhere.example/", List.of()));
+        UseCaseCalls.failure(() -> queues.removeWebhook(CALL, "sms"));
     }
 }

@@ -51,8 +51,7 @@ class RenamedPlaceMessagesTest extends MessageProducerFixture {
                 .map(letter -> MessageText.of(letter).subject())
                 .anyMatch(subject -> subject.contains("reserve in Great Hall"));
         var notices = new NoticeList(node.gateway, node.personalNotices());
-        assertThat(MessageDispatcher.valueOrThrow(notices.list(Call.bySystem("", MessageDispatcher.TIMEOUT), ANN)
-                        .join()))
+        assertThat(notices.list(Call.bySystem("", MessageDispatcher.TIMEOUT), ANN))
                 .map(PersonalNotice::reason)
                 .contains("Great Hall");
     }

@@ -14,7 +14,6 @@ import dlsms.core.model.command.UserChange;
 import dlsms.feature.messages.mail.CalendarUpdate;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -75,12 +74,8 @@ class WithdrawnNoShowTest extends MessageProducerFixture {
                 .isEqualTo(restored.library().calendarIds().of(missed));
         Call call = Call.bySystem("", Duration.ofMinutes(1));
         var calendars = node.useCases.calendars();
-        var feed = (Result.Ok<byte[]>) calendars
-                .address(call, ANN)
-                .join()
-                .then(address -> calendars.read(call, address, "en"))
-                .join();
-        assertThat(feed.value())
+        byte[] feed = calendars.read(call, calendars.address(call, ANN), "en");
+        assertThat(feed)
                 .asString(StandardCharsets.UTF_8)
                 .contains("UID:" + update.event().id());
         assertThat(node.gateway.machine().readPastReservation(missed.id()))

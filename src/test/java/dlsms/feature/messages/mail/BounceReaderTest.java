@@ -12,7 +12,6 @@ import dlsms.core.model.ProfileField;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.UserId;
-import dlsms.feature.messages.delivery.MessageDispatcher;
 import dlsms.feature.messages.mail.BounceReader.BounceKind;
 import dlsms.service.Call;
 import dlsms.service.TestNode;
@@ -49,9 +48,7 @@ class BounceReaderTest {
         node = TestNode.withSampleData(folder);
         tokens = new BounceTokens(node.gateway::clusterSecret, node.gateway::now);
         var change = UserChange.NONE.with(ProfileField.EMAIL, Optional.of(ADDRESS));
-        MessageDispatcher.valueOrThrow(node.gateway
-                .propose(CALL, new LibraryCommand.ChangeUser(ANN, change), answer -> true)
-                .join());
+        node.gateway.propose(CALL, new LibraryCommand.ChangeUser(ANN, change));
     }
 
     @AfterEach
@@ -81,8 +78,8 @@ class BounceReaderTest {
     }
 
     private boolean isMarked() {
-        return MessageDispatcher.valueOrThrow(
-                        node.gateway.read(CALL, state -> state.user(ANN)).join())
+        return node.gateway
+                .read(CALL, state -> state.user(ANN))
                 .orElseThrow()
                 .details()
                 .profile()

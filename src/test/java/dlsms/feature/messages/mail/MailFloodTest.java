@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.MessageDefaults;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Reservation;
@@ -23,10 +22,9 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
-import dlsms.feature.messages.delivery.MessageDispatcher;
+import dlsms.engine.port.ProposalOutcome;
+import dlsms.feature.cluster.PipelinedWrites;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
 import dlsms.tier.Tier;
 import java.net.URI;
@@ -39,7 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Gatherers;
@@ -203,7 +201,8 @@ class MailFloodTest {
     private void cancelOn(int seat) {
         Reservation held =
                 read(state -> state.findOverlapping(new SeatId(seat), slot)).orElseThrow();
-        accept(propose(new Actor(held.user(), Role.STUDENT, ""), new LibraryCommand.Cancel(held.id())));
+        PipelinedWrites.awaitAccepted(
+                propose(new Actor(held.user(), Role.STUDENT, ""), new LibraryCommand.Cancel(held.id())));
     }
 
     private void addSeats(int count) {
@@ -249,29 +248,22 @@ class MailFloodTest {
         node.clock.advance(Duration.between(node.gateway.now(), time));
     }
 
-    private void forEach(int count, IntFunction<CompletableFuture<Result<Outcome>>> proposal) {
+    private void forEach(int count, IntFunction<Future<ProposalOutcome>> proposal) {
         IntStream.rangeClosed(1, count)
                 .mapToObj(proposal)
                 .gather(Gatherers.windowFixed(100))
-                .forEach(answers -> answers.forEach(MailFloodTest::accept));
+                .forEach(answers -> answers.forEach(PipelinedWrites::awaitAccepted));
     }
 
     private void does(LibraryCommand command) {
-        accept(propose(Actor.SYSTEM, command));
+        PipelinedWrites.awaitAccepted(propose(Actor.SYSTEM, command));
     }
 
-    private CompletableFuture<Result<Outcome>> propose(Actor actor, LibraryCommand command) {
-        var call = new Call(actor, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        return node.gateway.propose(call, command, CommandAnswer::outcome);
-    }
-
-    private static void accept(CompletableFuture<Result<Outcome>> answer) {
-        assertThat(MessageDispatcher.valueOrThrow(answer.join())).isNotInstanceOf(Outcome.Rejected.class);
+    private Future<ProposalOutcome> propose(Actor actor, LibraryCommand command) {
+        return PipelinedWrites.propose(node.gateway, actor, command);
     }
 
     private <R> R read(Function<LibraryState, R> query) {
-        return MessageDispatcher.valueOrThrow(node.gateway
-                .read(Call.bySystem("", Duration.ofMinutes(1)), query)
-                .join());
+        return node.gateway.read(Call.bySystem("", Duration.ofMinutes(1)), query);
     }
 }

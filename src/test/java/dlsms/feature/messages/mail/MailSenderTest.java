@@ -212,10 +212,10 @@ class MailSenderTest {
     @Test
     void checkSendsNoEmailAndDoesNotRepeatAWrongPassword() {
         try (MailSender sender = sender()) {
-            assertThat(sender.checkServer().join()).isEmpty();
+            assertThat(sender.checkServer()).isEmpty();
             server.answer(line -> line.startsWith("AUTH") ? "535 5.7.8 authentication failed" : null);
-            assertThat(sender.checkServer().join().orElseThrow()).contains("535");
-            assertThat(sender.checkServer().join().orElseThrow()).contains("535");
+            assertThat(sender.checkServer().orElseThrow()).contains("535");
+            assertThat(sender.checkServer().orElseThrow()).contains("535");
         }
         assertThat(server.connections()).isEqualTo(2);
         assertThat(server.mails()).isEmpty();
@@ -226,10 +226,10 @@ class MailSenderTest {
         try (MailSender sender = sender()) {
             server.answer(line -> line.startsWith("RCPT") ? "553 5.7.1 Sender address rejected: not owned" : null);
             sender.sendTest("ann@uni.example");
-            assertThat(sender.checkServer().join().orElseThrow()).contains("refuses the sender");
+            assertThat(sender.checkServer().orElseThrow()).contains("refuses the sender");
             server.answer(line -> null);
             assertThat(sender.sendTest("ann@uni.example").failure()).isEmpty();
-            assertThat(sender.checkServer().join()).isEmpty();
+            assertThat(sender.checkServer()).isEmpty();
         }
     }
 
@@ -418,7 +418,7 @@ class MailSenderTest {
         try (MailSender sender = sender()) {
             sender.send(SampleMessages.offer(1), "ann@uni.example");
 
-            assertThat(sender.checkServer().join()).isEmpty();
+            assertThat(sender.checkServer()).isEmpty();
 
             await().untilAsserted(() ->
                     assertThat(server.commands()).filteredOn("QUIT"::equals).hasSize(2));

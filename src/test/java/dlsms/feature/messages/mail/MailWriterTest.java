@@ -171,11 +171,9 @@ class MailWriterTest {
 
     @Test
     void confirmationCodeIsSentInTheRecipientsLanguage() throws Exception {
-        var sent = new AccountMailSender(sender, Translations::bundled)
-                .send(SampleMessages.reader("de"), "new@uni.example", "482913")
-                .join();
+        new AccountMailSender(sender, Translations::bundled)
+                .send(SampleMessages.reader("de"), "new@uni.example", "482913");
 
-        assertThat(sent).isInstanceOf(dlsms.service.Result.Ok.class);
         assertThat(server.getReceivedMessages()[0].getSubject()).startsWith("482913 ist Ihr Bestätigungscode");
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.model.QueuedMessage;
-import dlsms.feature.messages.delivery.MessageDispatcher;
 import dlsms.http.JsonCalls;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
@@ -64,12 +63,9 @@ class MinuteLimitTest {
     }
 
     private static List<QueuedMessage> queue(WebNode node) {
-        return MessageDispatcher.valueOrThrow(node.testNode
-                .gateway
-                .read(
-                        Call.bySystem("", Duration.ofMinutes(1)),
-                        state -> List.copyOf(state.messages().all()))
-                .join());
+        return node.testNode.gateway.read(
+                Call.bySystem("", Duration.ofMinutes(1)),
+                state -> List.copyOf(state.messages().all()));
     }
 
     @Test

@@ -140,11 +140,9 @@ class OneEmailPerActionTest extends MessageProducerFixture {
     private MimeMessage onlyEmail() {
         await().until(() -> {
             mailed.runRound();
-            return MessageDispatcher.valueOrThrow(node.gateway
-                    .read(
-                            Call.bySystem("", MessageDispatcher.TIMEOUT),
-                            state -> state.messages().size() == 0)
-                    .join());
+            return node.gateway.read(
+                    Call.bySystem("", MessageDispatcher.TIMEOUT),
+                    state -> state.messages().size() == 0);
         });
         assertThat(mailed.subjects()).hasSize(1);
         return mailed.received().getFirst();

@@ -89,12 +89,12 @@ class PostfixFaultsTest {
             assertThat(sender.send(SampleMessages.offer(1), BEN)).isEqualTo(new Sent());
             server.killPostfix();
             assertThat(sender.send(SampleMessages.offer(2), BEN)).isInstanceOf(TemporaryFailure.class);
-            assertThat(sender.checkServer().join()).isPresent();
+            assertThat(sender.checkServer()).isPresent();
 
             server.startPostfix();
             await().atMost(PATIENCE).untilAsserted(() -> {
                 nanos.addAndGet(Duration.ofMinutes(2).toNanos());
-                assertThat(sender.checkServer().join()).isEmpty();
+                assertThat(sender.checkServer()).isEmpty();
             });
             assertThat(sender.send(SampleMessages.offer(2), BEN)).isEqualTo(new Sent());
         }

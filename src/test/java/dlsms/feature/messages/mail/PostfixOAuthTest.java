@@ -92,7 +92,7 @@ class PostfixOAuthTest {
         try (MailSender sender = sender()) {
             assertThat(sender.send(SampleMessages.offer(1), BEN)).isEqualTo(new Sent());
             assertThat(sender.send(SampleMessages.offer(2), BEN)).isEqualTo(new Sent());
-            assertThat(sender.checkServer().join()).isEmpty();
+            assertThat(sender.checkServer()).isEmpty();
             assertThat(tokens.requestCount()).isEqualTo(1);
 
             nanos.addAndGet(TokenService.LIFETIME.toNanos());
@@ -108,7 +108,7 @@ class PostfixOAuthTest {
     @Test
     void tokenThatEndsEarlyIsReplacedAtOnce() {
         try (MailSender sender = sender()) {
-            assertThat(sender.checkServer().join()).isEmpty();
+            assertThat(sender.checkServer()).isEmpty();
             tokens.expireTokens();
 
             assertThat(sender.send(SampleMessages.offer(1), BEN)).isEqualTo(new Sent());

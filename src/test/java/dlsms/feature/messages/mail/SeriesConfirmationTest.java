@@ -13,7 +13,6 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
-import dlsms.feature.messages.delivery.MessageDispatcher;
 import dlsms.feature.messages.delivery.MessageProducerFixture;
 import dlsms.service.Call;
 import jakarta.mail.Multipart;
@@ -100,11 +99,9 @@ class SeriesConfirmationTest extends MessageProducerFixture {
     private void sendAll() {
         await().atMost(Duration.ofMinutes(1)).until(() -> {
             mailed.runRound();
-            return MessageDispatcher.valueOrThrow(node.gateway
-                    .read(
-                            Call.bySystem("", Duration.ofSeconds(20)),
-                            state -> state.messages().size() == 0)
-                    .join());
+            return node.gateway.read(
+                    Call.bySystem("", Duration.ofSeconds(20)),
+                    state -> state.messages().size() == 0);
         });
     }
 

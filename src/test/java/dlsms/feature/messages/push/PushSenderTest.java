@@ -14,7 +14,6 @@ import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.messages.SampleMessages;
 import dlsms.feature.messages.delivery.DeliveryResult;
 import dlsms.feature.messages.delivery.MessageDispatcher;
@@ -25,8 +24,8 @@ import dlsms.net.proxy.DirectHosts;
 import dlsms.net.proxy.OutgoingProxy;
 import dlsms.servers.CampusProxy;
 import dlsms.service.Call;
-import dlsms.service.Result;
 import dlsms.service.TestNode;
+import dlsms.service.UseCaseCalls;
 import dlsms.tier.Tier;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -85,14 +84,12 @@ class PushSenderTest {
 
     private Outcome does(LibraryCommand command) {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(20), Call.Freshness.LINEARIZABLE);
-        return MessageDispatcher.valueOrThrow(
-                node.gateway.propose(call, command, CommandAnswer::outcome).join());
+        return node.gateway.propose(call, command).outcome();
     }
 
     private User ann() {
         var call = Call.bySystem("", Duration.ofSeconds(20));
-        return MessageDispatcher.valueOrThrow(
-                node.gateway.read(call, state -> state.user(ANN).orElseThrow()).join());
+        return node.gateway.read(call, state -> state.user(ANN).orElseThrow());
     }
 
     private List<PushSubscription> browsers() {
@@ -233,12 +230,12 @@ class PushSenderTest {
     @Test
     void testNotificationGoesToAllSubscribedBrowsers() {
         subscribe("/tablet");
-        assertThat(sender.sendTest(ann()).join()).isInstanceOf(Result.Ok.class);
+        sender.sendTest(ann());
         assertThat(service.received)
                 .extracting(FakePushService.Received::path)
                 .containsExactlyInAnyOrder("/ann", "/tablet");
         service.status = 403;
-        assertThat(sender.sendTest(ann()).join()).isInstanceOf(Result.Failed.class);
+        UseCaseCalls.failure(() -> sender.sendTest(ann()));
     }
 
     /** Tests the whole path from the reservation through the replicated queue to the browser. */

@@ -11,10 +11,8 @@ import dlsms.http.JsonCalls;
 import dlsms.pages.StudentFixture;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
-import dlsms.service.Result;
 import dlsms.tier.NeedsBrowser;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests which language the messages to a user have after visits to the pages. */
@@ -89,10 +87,7 @@ class PageLanguageTest {
     private String messageLanguage() {
         Gateway gateway = alice.node.testNode.gateway;
         Call call = Call.bySystem("", Duration.ofSeconds(20));
-        var user = (Result.Ok<Optional<User>>)
-                gateway.read(call, state -> state.user(new UserId(1))).join();
-        return MessageFormatter.of(gateway.translations(), user.value().orElseThrow())
-                .language()
-                .tag();
+        User user = gateway.read(call, state -> state.user(new UserId(1))).orElseThrow();
+        return MessageFormatter.of(gateway.translations(), user).language().tag();
     }
 }

@@ -1,0 +1,82 @@
+package dlsms.service;
+
+import dlsms.threads.Threads;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts use cases on virtual threads, and lets them wait. Never wait on the main loop or on an event loop. */
+public final class Blocking {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Blocking.class);
+
+    /** More than there are processors, so that a few long reports don't hold up the short lists. */
+    private static final int COMPUTE_THREADS_MAX = 4 * Runtime.getRuntime().availableProcessors();
+
+    private static final ExecutorService COMPUTE_THREADS = Executors.newFixedThreadPool(
+            COMPUTE_THREADS_MAX, Threads.named("compute").factory());
+
+    private Blocking() {}
+
+    /** Runs the work of one call on a new virtual thread. The work must handle its own failures. */
+    public static void start(Runnable work) {
+        Thread.startVirtualThread(logFailure(work));
+    }
+
+    private static Runnable logFailure(Runnable work) {
+        return () -> {
+            try {
+                work.run();
+            } catch (RuntimeException e) {
+                LOG.error("event=call-failed", e);
+            }
+        };
+    }
+
+    /**
+     * Runs work that keeps a processor or the disk busy for more than a millisecond, and waits for it. Virtual threads
+     * aren't preempted, so such work would hold up all other calls. See also {@link Threads}.
+     */
+    public static <T> T compute(Supplier<T> work) {
+        return Thread.currentThread().isVirtual() ? await(COMPUTE_THREADS.submit(work::get)) : work.get();
+    }
+
+    /** Like {@link #compute}, for a result that several calls share. */
+    public static <T> CompletableFuture<T> computeShared(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, COMPUTE_THREADS);
+    }
+
+    /** Like {@link #compute}, for an event loop, which must not wait. The work must handle its own failures. */
+    public static void startComputing(Runnable work) {
+        COMPUTE_THREADS.execute(logFailure(work));
+    }
+
+    /** Waits for a future, and throws what has failed it. */
+    public static <T> T await(Future<T> future) {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    public static void sleep(long millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private static FailureException interrupted() {
+        Thread.currentThread().interrupt();
+        return new FailureException(new Failure.Unavailable(Failure.Reason.OUTCOME_UNKNOWN, "the node is closing"));
+    }
+}
