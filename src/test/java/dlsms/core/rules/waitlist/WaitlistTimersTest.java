@@ -28,7 +28,6 @@ import dlsms.core.notification.PersonalNotices;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Student;
-import dlsms.core.statemachine.PersonalNotices;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
