@@ -303,6 +303,8 @@ public enum Cause {
     DRAW_DAY_HAS_ENTRY,
     /** The party was notified that the room now takes fewer people than it has. The reservation is unchanged. */
     ROOM_TOO_SMALL,
+    /** A check-in no longer carries over to the reservation, which is unchanged. */
+    CHECK_IN_NEEDED,
     /** A suspension or a limit has kept a waiting user from an offer. */
     WAITER_SKIPPED,
     /** A waiting user was skipped, because they have a seat at that time which can't be moved. */

@@ -408,7 +408,8 @@ public final class PersonalNotices {
                         && changed.cause() != Cause.MESSAGE_DELAYED // the delayed message states the new deadline
                         && !entry.actor().user().equals(after.user())
                         && ownDeadline(after).isPresent()
-                        && !ownDeadline(after).equals(ownDeadline(before))
+                        && (changed.cause() == Cause.CHECK_IN_NEEDED
+                                || !ownDeadline(after).equals(ownDeadline(before)))
                 ? Optional.of(PersonalNotice.of(
                         id, after.user(), PersonalNotice.Kind.NEXT_STEP_CHANGED, entry.stamp(), after))
                 : Optional.empty();

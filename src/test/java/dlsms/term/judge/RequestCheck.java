@@ -132,7 +132,8 @@ final class RequestCheck {
 
     /** If another entry enters or leaves the day in the same step, their order decides which reason is true. */
     private boolean isToldOfSkipped(Step step, UserId user, LocalDate day) {
-        Predicate<DrawEntry> isForDay = entry -> entry.user().equals(user) && dayOf(entry).equals(day);
+        Predicate<DrawEntry> isForDay =
+                entry -> entry.user().equals(user) && dayOf(entry).equals(day);
         boolean isInFlux = step.changes(DrawEntry.class).stream()
                 .flatMap(change -> Stream.concat(change.before().stream(), change.after().stream()))
                 .anyMatch(isForDay);

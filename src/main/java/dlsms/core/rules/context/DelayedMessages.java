@@ -103,14 +103,7 @@ public final class DelayedMessages {
         return !notice.kind().isReminder()
                 && notice.reservation()
                         .filter(told -> told.stayId().equals(reservation.stayId())
-                                || notice.kind().isChangeByStaff() && precedesAtSeat(told, reservation)
                                 || reservation.isPending() && notice.isForSeries() && told.isInSeriesWith(reservation))
                         .isPresent();
-    }
-
-    /** Whoever believes that they stay until their next reservation at the seat expects no check-in for that one. */
-    private static boolean precedesAtSeat(Reservation earlier, Reservation later) {
-        return earlier.seat().equals(later.seat())
-                && !earlier.slot().end().isAfter(later.slot().start());
     }
 }

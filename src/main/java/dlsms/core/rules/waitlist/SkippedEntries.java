@@ -170,8 +170,10 @@ public final class SkippedEntries {
         Instant due = entry.skipped().map(WaitlistMark.Skipped::until).orElse(last);
         Optional<Instant> stated =
                 refusal.possibleFrom().filter(time -> time.isAfter(context.now()) && time.isBefore(last));
-        Instant lateEnough = Collections.min(
-                        List.of(last.minus(usefulTimeMin(entry, free)), stated.orElse(due).minusNanos(1), due.minusNanos(1)))
+        Instant lateEnough = Collections.min(List.of(
+                        last.minus(usefulTimeMin(entry, free)),
+                        stated.orElse(due).minusNanos(1),
+                        due.minusNanos(1)))
                 .truncatedTo(ChronoUnit.MINUTES);
         if (!lateEnough.isAfter(context.now()) || !allows(lateEnough, entry, free)) {
             return stated;
@@ -189,7 +191,10 @@ public final class SkippedEntries {
     }
 
     private Duration usefulTimeMin(WaitlistEntry entry, FreeSeat free) {
-        int minutes = context.forSlot(free.slot()).rules(free.seat(), entry.user()).value(BookingRule.MINUTES_MIN).orElse(0);
+        int minutes = context.forSlot(free.slot())
+                .rules(free.seat(), entry.user())
+                .value(BookingRule.MINUTES_MIN)
+                .orElse(0);
         return Collections.max(List.of(USEFUL_TIME_MIN, Duration.ofMinutes(minutes)));
     }
 
@@ -202,7 +207,8 @@ public final class SkippedEntries {
         Slot slot = OfferChecks.requiredSlot(then, free.seat(), entry, then.remainingSlot(free.slot()));
         return Eligibility.checkRules(then, free.seat(), new SeatRequest(BookingPath.OFFER, entry.user(), slot))
                 .or(() -> entry.requestedPeriod().isPresent()
-                        ? Eligibility.checkRules(then, free.seat(), new SeatRequest(BookingPath.WAIT, entry.user(), slot))
+                        ? Eligibility.checkRules(
+                                then, free.seat(), new SeatRequest(BookingPath.WAIT, entry.user(), slot))
                         : OfferRules.checkGroupAndAdvanceRules(then, free.seat(), slot.start()));
     }
 }

@@ -246,6 +246,7 @@ class DelayedMessagesTest {
         campus.ticksUntil("10:30");
 
         assertThat(campus.status(next)).isEqualTo(Reservation.Status.CONFIRMED);
+        assertThat(mail.send(campus.ann.id(), Kind.NEXT_STEP_CHANGED)).contains("Check in by 10:45");
     }
 
     @Test
