@@ -185,9 +185,10 @@ class SkippedRowsTest {
 
     @Test
     void datesAreReadInTheOrderThatASkippedRowShows() {
-        String table = "label,start,end\nR1,03/04/2025 09:00,10:00\nR9,25/04/2025 09:00,10:00";
+        int year = TODAY.minusMonths(4).getYear(); // of the last April, whose reservations aren't deleted yet
+        String table = "label,start,end\nR1,03/04/%d 09:00,10:00\nR9,25/04/%d 09:00,10:00".formatted(year, year);
         assertThat(skippedRows(take("reservations", table, SKIP))).containsExactly(3);
-        assertThat(tables.rows("reservations")).singleElement().asString().contains("2025-04-03");
+        assertThat(tables.rows("reservations")).singleElement().asString().contains(year + "-04-03");
     }
 
     @Test
