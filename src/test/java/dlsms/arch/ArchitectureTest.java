@@ -206,14 +206,15 @@ class ArchitectureTest {
     void useCasesHaveNoFutures() {
         var sharedByCalls = List.of("SeatLists", "Seats", "SharedRead", "NoticeList", "MailSender", "HealthCheck");
         var outlivingTheCall = List.of("ImportQueue", "Bootstrap");
-        var askingAllNodesAtOnce = List.of("Doctor", "LiveCluster", "StateComparison");
+        var askingSeveralAtOnce = List.of("Doctor", "LiveCluster", "StateComparison", "PushSender");
+        var awaitingOtherLayers = List.of("ClusterView", "SignInFlow");
 
         assertThat(classes.stream()
                         .filter(each -> each.getPackageName().matches("dlsms\\.(feature|original)\\b.*"))
                         .filter(each -> calls(each)
                                 .anyMatch(call -> call.getTargetOwner().isEquivalentTo(CompletableFuture.class)))
                         .map(ArchitectureTest::outerName))
-                .hasSameElementsAs(Stream.of(sharedByCalls, outlivingTheCall, askingAllNodesAtOnce)
+                .hasSameElementsAs(Stream.of(sharedByCalls, outlivingTheCall, askingSeveralAtOnce, awaitingOtherLayers)
                         .flatMap(List::stream)
                         .toList());
     }

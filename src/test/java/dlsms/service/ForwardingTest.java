@@ -21,6 +21,7 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.feature.cluster.WriteProbe;
+import dlsms.net.gate.CallerAddress;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -135,6 +136,15 @@ class ForwardingTest {
                 .isInstanceOfSatisfying(
                         Failure.Unavailable.class,
                         why -> assertThat(why.reason()).isEqualTo(unknown));
+    }
+
+    @Test
+    void cancelledCallEndsWithoutBeingForwarded() {
+        var call = new Call(
+                STAFF, "", Duration.ofHours(1), Call.Freshness.LINEARIZABLE, () -> true, CallerAddress.UNKNOWN);
+
+        assertThat(failure(() -> one.upkeep.probe().submit(call, "x", ""))).isInstanceOf(Failure.Unavailable.class);
+        assertThat(leader.forwarded).isEmpty();
     }
 
     /** Each waiting call has a virtual thread, so the limit on proposals also bounds their memory. */

@@ -10,12 +10,10 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.seats.Seats;
-import dlsms.net.gate.CallerAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,26 +39,6 @@ class WithoutQuorumTest {
             assertThat(earlier).as("each call has its own deadline").isNotDone();
             assertThat(one.gateway.readiness().notReadyReason()).contains(Readiness.NotReadyReason.LEADER);
             assertThat(one.secrets().get()).isEmpty();
-        }
-    }
-
-    @Test
-    @Timeout(60)
-    void cancelledWriteEndsBeforeItsDeadline() {
-        try (var one = TestNode.withoutQuorum(folder)) {
-            var isCancelled = new AtomicBoolean();
-            var call = new Call(
-                    STAFF,
-                    "",
-                    Duration.ofHours(1),
-                    Call.Freshness.LINEARIZABLE,
-                    isCancelled::get,
-                    CallerAddress.UNKNOWN);
-            var write = start(() -> one.useCases.reservations().cancel(call, new ReservationId(1)));
-
-            isCancelled.set(true);
-
-            assertThat(reason(failure(() -> Blocking.await(write)))).isEqualTo(Failure.Reason.NO_LEADER);
         }
     }
 
