@@ -247,8 +247,8 @@ export const mappingChoices = (kind, report, mapping, change) =>
   <details class="columns" ?open=${mapping !== noMapping || needsMapping(kind, report)}>
     <summary>${say('staff.which-column')}</summary>
     ${titleRowChoice(report, mapping, change)}
-    ${mapping.titleRow === 0 ? html`<p class="small">${report.title_row_choices?.[0]?.text}</p>` : nothing}
     <div class="mapping">${fixedValues(kind, report, mapping, change)}</div>
+    ${mapping.titleRow === 0 ? html`<p class="small">${report.title_row_choices?.[0]?.text}</p>` : nothing}
     <div class="mapping">${columnChoices(report, mapping, change)}</div>
     <div class="mapping">${valueMappingControls(kind, report, mapping, change)}</div>
   </details>
@@ -280,13 +280,13 @@ const titleRowChoice = ({ title_row: titleRow, title_row_choices: rows = [] }, m
 const titleQuestion = ({ title_row: row, title_row_choices: rows = [], title_row_in_doubt: isInDoubt }, change) =>
   isInDoubt
     ? html`
-  <div class="warning row review title-question">
-    <span class="grow">${say('mapping.title-question', { row: row ?? 0 })}<br>
-      <b>${rows.find((each) => each.row === row)?.text}</b></span>
-    <button type="button" name="is-titles" @click=${() => change(() => ({ titleRow: row }))}
-      >${say('mapping.is-titles')}</button>
-    <button type="button" name="is-entry" @click=${() => change(() => ({ titleRow: 0, columns: {} }))}
-      >${say('mapping.is-entry')}</button></div>`
+  <div class="warning review title-question">
+    <p>${say('mapping.title-question', { row: row ?? 0 })}<br><b>${rows.find((each) => each.row === row)?.text}</b></p>
+    <div class="row">
+      <button type="button" name="is-titles" @click=${() => change(() => ({ titleRow: row }))}
+        >${say('mapping.is-titles')}</button>
+      <button type="button" name="is-entry" @click=${() => change(() => ({ titleRow: 0, columns: {} }))}
+        >${say('mapping.is-entry')}</button></div></div>`
     : nothing;
 
 /**
