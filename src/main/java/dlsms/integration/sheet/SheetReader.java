@@ -279,12 +279,14 @@ public final class SheetReader {
         SequencedMap<String, String> titles = new LinkedHashMap<>();
         SheetFile.TitleRow titleRow = SheetFile.TitleRow.NONE;
         boolean hasKeyElsewhere = false;
+        boolean isEmpty = true;
         for (RawRows rows : candidates) {
             List<RawRows.Row> top = new ArrayList<>();
             Optional<RawRows.Failure> failure = readFirstRows(rows, top);
             if (failure.filter(RawRows.Failure::isLimitExceeded).isPresent()) {
                 return new SheetFile.Unreadable(failure.get().message());
             }
+            isEmpty &= failure.isEmpty() && top.stream().allMatch(row -> row.cells().isEmpty());
             Optional<Header> header = chooseHeader(rows, top);
             if (header.isPresent() && header.get().headerRow().namesByTitle().size() > titles.size()) {
                 titles = header.get().headerRow().namesByTitle();
@@ -292,6 +294,9 @@ public final class SheetReader {
                 hasKeyElsewhere = top.stream()
                         .anyMatch(row -> parseHeaderRow(row.cells(), mapping).hasKey());
             }
+        }
+        if (isEmpty) {
+            return new SheetFile.Unreadable("the file is empty");
         }
         if (titles.isEmpty() && mapping.titleRow() > 0) {
             return new SheetFile.Unreadable("row " + mapping.titleRow()

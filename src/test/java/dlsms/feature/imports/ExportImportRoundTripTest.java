@@ -177,8 +177,8 @@ class ExportImportRoundTripTest {
             var tables = new ImportExportClient(JsonCalls.staff(node));
             String titles = "number,branch,area,label,retired\n";
             assertThat(tables.take("seats", "number,branch,area,label\n1,Main,Hall,A"))
-                    .contains("Seat not found");
-            assertThat(tables.take("seats", titles + "2,Main,Hall,A")).contains("Seat not found");
+                    .contains("no seat has this");
+            assertThat(tables.take("seats", titles + "2,Main,Hall,A")).contains("no seat has this");
             assertThat(tables.take("seats", titles + "1,Main,Hall,")).contains(DONE);
             String all = IntStream.rangeClosed(1, 600)
                     .mapToObj(number -> number + ",Main,Hall,\n")

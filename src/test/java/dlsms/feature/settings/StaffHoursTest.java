@@ -329,7 +329,8 @@ class StaffHoursTest {
                 "Harbour Day (Coast)\nDESCRIPTION:Local <b>Holiday</b> - Boats are blessed.",
                 "Charter Day\nDESCRIPTION:Bank Holiday - The charter was signed.",
                 "Herring Day (Coast)\nDESCRIPTION:Local <b>Holiday</b> - The fleet returns.",
-                "Valentine's Day");
+                "Valentine's Day",
+                "Studiedag");
         var text = new StringBuilder("BEGIN:VCALENDAR\n");
         for (int i = 0; i < events.size(); i++) {
             text.append("BEGIN:VEVENT\nDTSTART;VALUE=DATE:%s\nSUMMARY:%s\nEND:VEVENT\n"
@@ -349,6 +350,7 @@ class StaffHoursTest {
         browser.await(local, "2 of 2 selected");
         browser.press(local + " li:last-child input");
         browser.find(local + " .category input:indeterminate");
+        browser.await("dialog .warning", "closed on 1 of these days");
         browser.picture(Librarian.PICTURES.resolve("staff-holidays-groups.png"));
         assertThat(browser.barriers()).isEmpty();
         browser.press(national + " .category input");

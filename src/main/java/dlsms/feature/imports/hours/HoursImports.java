@@ -1,5 +1,6 @@
 package dlsms.feature.imports.hours;
 
+import dlsms.feature.imports.table.RefusalSentences;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
@@ -125,7 +126,7 @@ public final class HoursImports implements ImportTable {
         var displacedCounter = new DisplacedCounter();
         Decision decision = job.dryRun(command);
         if (decision.outcome() instanceof Outcome.Rejected rejected) {
-            cells.reportProblem(rejected.text());
+            cells.reportProblem(RefusalSentences.of(rejected));
         } else {
             displacedCounter.add(job, decision);
         }
@@ -173,7 +174,7 @@ public final class HoursImports implements ImportTable {
             cells.reportProblem(
                     place.row(),
                     "",
-                    rejected.text() + (isUnknown ? ": '" + place.scope().branch() + "'" : ""));
+                    RefusalSentences.of(rejected) + (isUnknown ? ": '" + job.places().title(place.scope()) + "'" : ""));
         } else if (outcome instanceof Outcome.Changed changed && !storedHours.equals(Optional.of(changed.record()))) {
             displacedCounter.add(job, decision);
             return Optional.of(new PlaceChange(

@@ -1,5 +1,6 @@
 package dlsms.feature.imports.rules;
 
+import dlsms.feature.imports.table.RefusalSentences;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PlaceRecord;
@@ -76,7 +77,7 @@ public record RuleImports(Gateway gateway) implements ImportTable {
 
     private Optional<String> checkCommand(ImportJob job, SetBookingRules command) {
         return job.dryRun(command).outcome() instanceof Outcome.Rejected rejected
-                ? Optional.of(rejected.text())
+                ? Optional.of(RefusalSentences.of(rejected))
                 : gateway.checkLevel(command.requiredLevel())
                         .or(() -> job.read(state -> BookingSettings.checkZone(state, command)))
                         .map(failure -> Problem.of(failure).text());

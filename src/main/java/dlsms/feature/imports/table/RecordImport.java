@@ -152,7 +152,7 @@ final class RecordImport<W, R extends StateRecord> implements ImportPlan {
     /** @param rowNumbers returns the file's row for an index in the refused command */
     private void reportRefusal(Outcome.Rejected rejection, IntUnaryOperator rowNumbers) {
         int row = rejection.item().map(item -> rowNumbers.applyAsInt(item - 1)).orElse(0);
-        rows.cells().reportProblem(row, "", rejection.text());
+        rows.cells().reportProblem(row, "", RefusalSentences.of(rejection));
         if (rejection.refusal() == Refusal.LIMIT_REACHED) {
             job.skippedRows().recordFileProblem();
         }

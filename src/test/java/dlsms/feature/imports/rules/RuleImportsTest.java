@@ -109,7 +109,7 @@ class RuleImportsTest {
                         ",,,,,minutes_max,9,Other",
                         "another explanation",
                         "Nowhere,,,,,minutes_max,5",
-                        "Branch not found",
+                        "no library with this name",
                         "Main Library,,,,,minutes_max,5\n,,,,,away_minutes,5",
                         "repeat the library")
                 .forEach((rows, problem) -> assertThat(tables.take(KIND, TITLES + ",,,,,minutes_min,5,Why\n" + rows))
