@@ -286,7 +286,8 @@ public final class SheetReader {
             if (failure.filter(RawRows.Failure::isLimitExceeded).isPresent()) {
                 return new SheetFile.Unreadable(failure.get().message());
             }
-            isEmpty &= failure.isEmpty() && top.stream().allMatch(row -> row.cells().isEmpty());
+            isEmpty &= failure.isEmpty()
+                    && top.stream().allMatch(row -> row.cells().isEmpty());
             Optional<Header> header = chooseHeader(rows, top);
             if (header.isPresent() && header.get().headerRow().namesByTitle().size() > titles.size()) {
                 titles = header.get().headerRow().namesByTitle();

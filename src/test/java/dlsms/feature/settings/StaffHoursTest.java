@@ -227,7 +227,7 @@ class StaffHoursTest {
         open();
         browser.pressText("Import");
         browser.find("#table").upload(table);
-        browser.await("dialog .hit", "no column has a title for times");
+        browser.await("dialog .hit", "the columns for the opening times are missing");
         browser.await("dialog .alert b", "Match them above");
         choose("Auf", "opens");
         browser.await("dialog .hit", "has no end");

@@ -155,7 +155,7 @@ class SheetReaderTest {
         assertThat(why(new byte[0])).contains("the file is empty");
         assertThat(why(new byte[] {(byte) 0xD0, (byte) 0xCF, 0x11})).contains("old Excel");
         assertThat(why(new byte[] {'P', 'K', 3, 4, 9, 9})).contains("damaged");
-        assertThat(why(bytes("id,id\n1,2\n"))).contains("two columns");
+        assertThat(why(bytes("id,id\n1,2\n"))).contains("several columns");
         assertThat(why(bytes("id,name\n1,\"Ann\"x\n2,b\n"))).contains("row 2", "quotation mark");
         assertThat(why(bytes("id\n" + "1\n".repeat(250_001)))).contains("more than 250000 rows");
     }

@@ -1,6 +1,5 @@
 package dlsms.feature.imports.hours;
 
-import dlsms.feature.imports.table.RefusalSentences;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
@@ -18,6 +17,7 @@ import dlsms.feature.imports.table.ImportPlan;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.ImportTable;
 import dlsms.feature.imports.table.PlaceRowGroups;
+import dlsms.feature.imports.table.RefusalSentences;
 import dlsms.feature.imports.table.RemarkRows;
 import dlsms.feature.imports.table.TableSource;
 import dlsms.integration.sheet.SheetFile;
@@ -174,7 +174,8 @@ public final class HoursImports implements ImportTable {
             cells.reportProblem(
                     place.row(),
                     "",
-                    RefusalSentences.of(rejected) + (isUnknown ? ": '" + job.places().title(place.scope()) + "'" : ""));
+                    RefusalSentences.of(rejected)
+                            + (isUnknown ? ": '" + job.places().title(place.scope()) + "'" : ""));
         } else if (outcome instanceof Outcome.Changed changed && !storedHours.equals(Optional.of(changed.record()))) {
             displacedCounter.add(job, decision);
             return Optional.of(new PlaceChange(

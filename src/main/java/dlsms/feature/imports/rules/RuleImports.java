@@ -1,6 +1,5 @@
 package dlsms.feature.imports.rules;
 
-import dlsms.feature.imports.table.RefusalSentences;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PlaceRecord;
@@ -15,6 +14,7 @@ import dlsms.feature.imports.table.ImportOptions;
 import dlsms.feature.imports.table.ImportPlan;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.ImportTable;
+import dlsms.feature.imports.table.RefusalSentences;
 import dlsms.feature.imports.table.TableSource;
 import dlsms.feature.settings.BookingSettings;
 import dlsms.integration.sheet.SheetFile;

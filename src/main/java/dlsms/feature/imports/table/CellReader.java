@@ -208,7 +208,10 @@ public final class CellReader {
                 .filter(value -> value >= min && value <= max);
         if (number.isEmpty()) {
             reportProblem(
-                    line, column, (cell.isEmpty() ? "this cell" : "'" + cell + "'") + " must be a number from " + min + " to " + max + ", in digits only");
+                    line,
+                    column,
+                    (cell.isEmpty() ? "this cell" : "'" + cell + "'") + " must be a number from " + min + " to " + max
+                            + ", in digits only");
         }
         return number;
     }

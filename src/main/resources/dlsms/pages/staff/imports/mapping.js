@@ -282,7 +282,7 @@ const titleQuestion = ({ title_row: row, title_row_choices: rows = [], title_row
     ? html`
   <div class="warning review title-question">
     <p>${say('mapping.title-question', { row: row ?? 0 })}<br><b>${rows.find((each) => each.row === row)?.text}</b></p>
-    <div class="row">
+    <div class="row review">
       <button type="button" name="is-titles" @click=${() => change(() => ({ titleRow: row }))}
         >${say('mapping.is-titles')}</button>
       <button type="button" name="is-entry" @click=${() => change(() => ({ titleRow: 0, columns: {} }))}

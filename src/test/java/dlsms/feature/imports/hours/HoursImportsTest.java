@@ -115,7 +115,8 @@ class HoursImportsTest {
         assertThat(report.done()).isFalse();
         assertThat(report.counts().unchanged()).isZero();
         assertThat(report.problems().stream().map(ImportReport.Problem::row)).containsExactlyInAnyOrder(2, 3, 4, 5);
-        assertThat(report.problems().toString()).contains("two different dates", "no library with this name", "'early'");
+        assertThat(report.problems().toString())
+                .contains("two different dates", "no library with this name", "'early'");
     }
 
     @ParameterizedTest
