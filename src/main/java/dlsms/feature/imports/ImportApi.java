@@ -172,7 +172,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
             if (kind == Imports.Kind.PEOPLE && !options.validateOnly()) {
                 incoming.requireRecentSignIn();
             }
-            var report = imports.importFile(incoming.call(""), kind, upload.getAndSet(null), options);
+            var report = imports.start(incoming.call(""), kind, upload.getAndSet(null), options)
+                    .get();
             return Blocking.compute(() -> toReportMessage(report));
         });
     }

@@ -24,6 +24,7 @@ import dlsms.service.Gateway;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Imports spreadsheets of all kinds. Thread-safe. */
 public final class Imports {
@@ -65,9 +66,18 @@ public final class Imports {
 
     /** Imports the file. Any error prevents the whole import, unless the rows with errors can be skipped. */
     public ImportReport importFile(Call call, Kind kind, Upload upload, ImportOptions options) {
-        ImportReport report = queue.submit(
+        return start(call, kind, upload, options).get();
+    }
+
+    /** Like {@link #importFile}, but the caller can drop the file before it waits; see {@link ImportQueue#submit}. */
+    Supplier<ImportReport> start(Call call, Kind kind, Upload upload, ImportOptions options) {
+        Supplier<ImportReport> report = queue.submit(
                 call, kind.name(), upload, options, job -> new TableImport(job, tableFor(kind, job), options).run());
-        // The queue doesn't keep the one-time codes.
+        return () -> withCodes(call, kind, report.get());
+    }
+
+    /** Completes the report of a retry, because the queue doesn't keep the one-time codes. */
+    private ImportReport withCodes(Call call, Kind kind, ImportReport report) {
         return kind == Kind.PEOPLE && call.basis().isReplayed() && report.done()
                 ? report.asImported(codes(call, call.requestId()))
                 : report;

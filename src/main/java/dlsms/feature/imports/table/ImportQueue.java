@@ -23,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,8 +85,16 @@ public final class ImportQueue {
      * failure.
      */
     public <T> T preview(Call call, Upload upload, Function<ImportJob, T> work) {
+        return startPreview(call, upload, work).get();
+    }
+
+    private <T> Supplier<T> startPreview(Call call, Upload upload, Function<ImportJob, T> work) {
         var job = new ImportJob(gateway, call, upload);
         Future<T> result = start(job, upload.validate(), work, call.isCancelled());
+        return () -> awaitPreview(call, job, result);
+    }
+
+    private <T> T awaitPreview(Call call, ImportJob job, Future<T> result) {
         try {
             return await(call, job, result);
         } catch (FailureException e) {
@@ -128,17 +137,23 @@ public final class ImportQueue {
     }
 
     /**
-     * Runs an import or its preview. A retry of an import gets the report of the first attempt, which may still be
+     * Starts an import or its preview. A retry of an import gets the report of the first attempt, which may still be
      * running: importing the file again would change nothing and produce a misleading report.
      *
      * @param kind the kind of records, for the log
+     * @return waits for the report. Waiting is a separate step, because the JVM's interpreter keeps the parameters of
+     *     a waiting method reachable, and the file must be freed once the job has read it
      */
-    public ImportReport submit(
+    public Supplier<ImportReport> submit(
             Call call, String kind, Upload upload, ImportOptions options, Function<ImportJob, ImportReport> work) {
         if (options.validateOnly()) {
-            return preview(call, upload, work);
+            return startPreview(call, upload, work);
         }
         Attempt attempt = findOrStart(call, upload, kind, options, work);
+        return () -> awaitImport(call, kind, attempt);
+    }
+
+    private static ImportReport awaitImport(Call call, String kind, Attempt attempt) {
         try {
             ImportReport report = Blocking.await(attempt.report());
             call.basis().recordWrite(attempt.job().lastIndex(), true, attempt.isRetry());

@@ -27,6 +27,7 @@ import dlsms.service.Failure;
 import dlsms.service.FailureException;
 import dlsms.service.TestNode;
 import dlsms.service.UseCaseCalls;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -161,12 +163,13 @@ class ImportQueueTest {
 
     @Test
     void importThatFailedPartwayKeepsItsCodesAndIsCompletedOnAnotherNode() {
-        failure(() -> queue.submit(call("term"), "PEOPLE", PEOPLE, Choices.IMPORT, job -> {
+        Supplier<ImportReport> report = queue.submit(call("term"), "PEOPLE", PEOPLE, Choices.IMPORT, job -> {
             var table = new PeopleTable();
             var row = new LibraryCommand.UserRow("N1", UserChange.NONE, "");
             job.write(table.command(List.of(table.withCode(row, new ImportCodes(one.gateway, job.user(), job.id())))));
             throw new FailureException(new Failure.NotNow("the disk is full"));
-        }));
+        });
+        failure(report::get);
         assertThat(progress("term").failure()).contains(new Failure.NotNow("the disk is full"));
 
         Imports elsewhere = one.imports; // has another queue
@@ -196,15 +199,36 @@ class ImportQueueTest {
 
     @Test
     void runningImportStopsBeforeItsNextWriteWhenItsCallersRoleIsWithdrawn() {
-        Failure failure = failure(() ->
+        Supplier<ImportReport> report =
                 queue.submit(call("term").withActor(giveAlice(Role.STAFF)), "PEOPLE", PEOPLE, Choices.IMPORT, job -> {
                     giveAlice(Role.STUDENT);
                     job.write(
                             new PeopleTable().command(List.of(new LibraryCommand.UserRow("N1", UserChange.NONE, ""))));
                     return ImportReport.ofUnreadableFile("the write was accepted");
-                }));
+                });
 
-        assertThat(failure).asString().contains("NOT_ALLOWED");
+        assertThat(failure(report::get)).asString().contains("NOT_ALLOWED");
+    }
+
+    @Test
+    void fileIsFreedOnceTheJobHasReadIt() {
+        var upload = new AtomicReference<>(new Upload(ByteString.copyFromUtf8("id,name\nN1,Ann\n"), ""));
+        var file = new WeakReference<>(upload.get().file());
+        var end = new CompletableFuture<ImportReport>();
+        Supplier<ImportReport> report =
+                queue.submit(call("term"), "PEOPLE", upload.getAndSet(null), Choices.IMPORT, job -> {
+                    job.readFile((bytes, encoding) -> Imports.read(new PeopleTable(), bytes, encoding));
+                    return end.join();
+                });
+        CompletableFuture<ImportReport> waiting = UseCaseCalls.start(report);
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            System.gc();
+            return file.refersTo(null);
+        });
+
+        end.complete(ImportReport.ofUnreadableFile("the end"));
+        assertThat(Blocking.await(waiting).done()).isFalse();
     }
 
     private Actor giveAlice(Role role) {
