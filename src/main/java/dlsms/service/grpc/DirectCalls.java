@@ -237,7 +237,8 @@ public final class DirectCalls {
         private final Responder responder;
         private final Context.CancellableContext context;
         private Optional<Listener<Q>> listener = Optional.empty();
-        private volatile boolean isClosed;
+        // The use case's thread and the caller's executor can both end the call.
+        private final AtomicBoolean isClosed = new AtomicBoolean();
         private volatile boolean isCancelled;
 
         DirectCall(
@@ -251,7 +252,7 @@ public final class DirectCalls {
         void start(ServerMethodDefinition<Q, R> definition, Supplier<Q> request, Metadata headers) {
             Listener<Q> callListener = definition.getServerCallHandler().startCall(this, headers);
             listener = Optional.of(callListener);
-            if (!isClosed) {
+            if (!isClosed.get()) {
                 callListener.onMessage(request.get());
                 callListener.onHalfClose();
             }
@@ -259,25 +260,29 @@ public final class DirectCalls {
 
         @Override
         public void onReady() {
-            if (!isClosed) {
+            if (!isClosed.get()) {
                 listener.ifPresent(Listener::onReady);
             }
         }
 
         @Override
         public void cancel() {
-            if (!isClosed) {
-                isClosed = true;
-                isCancelled = true;
-                context.cancel(null);
-                listener.ifPresent(Listener::onCancel);
+            tryCancel();
+        }
+
+        private boolean tryCancel() {
+            if (!isClosed.compareAndSet(false, true)) {
+                return false;
             }
+            isCancelled = true;
+            context.cancel(null);
+            listener.ifPresent(Listener::onCancel);
+            return true;
         }
 
         /** Cancels the call with DEADLINE_EXCEEDED when its deadline passes, unless it has already ended. */
         void expire() {
-            if (!isClosed) {
-                cancel();
+            if (tryCancel()) {
                 responder.end(new Completion(Optional.of(Problem.DEADLINE_EXCEEDED), "", false));
             }
         }
@@ -290,17 +295,16 @@ public final class DirectCalls {
 
         @Override
         public void sendMessage(R message) {
-            if (!isClosed) {
+            if (!isClosed.get()) {
                 responder.send((Message) message);
             }
         }
 
         @Override
         public void close(Status status, Metadata trailers) {
-            if (isClosed) {
+            if (!isClosed.compareAndSet(false, true)) {
                 return;
             }
-            isClosed = true;
             responder.end(new Completion(
                     status.isOk() ? Optional.empty() : Optional.of(GrpcErrors.problemOf(status)),
                     Optional.ofNullable(trailers.get(IndexedCall.INDEX_KEY)).orElse(""),
@@ -316,7 +320,7 @@ public final class DirectCalls {
 
         @Override
         public boolean isReady() {
-            return !isClosed && responder.isReady();
+            return !isClosed.get() && responder.isReady();
         }
 
         @Override
