@@ -89,6 +89,9 @@ public final class Replies {
             } catch (RuntimeException e) {
                 LOG.error("event=call-failed", e);
                 fail(observer, GrpcErrors.of(Problem.INTERNAL));
+            } catch (Error e) {
+                fail(observer, GrpcErrors.of(Problem.INTERNAL));
+                throw e; // the handler of uncaught errors logs it, and decides whether the node stops
             }
         }));
     }
