@@ -228,7 +228,7 @@ public final class AttemptLimiter {
     }
 
     /** Decides whether to allow a registration. Call this before the expensive hashing of the password. */
-    public AttemptDecision beginRegistration(CallerAddress from) {
+    public synchronized AttemptDecision beginRegistration(CallerAddress from) {
         long millis = registrationsByAddress.waitMillis(from);
         if (millis > 0) {
             return refuse(Limit.REGISTRATIONS_PER_ADDRESS, millis);

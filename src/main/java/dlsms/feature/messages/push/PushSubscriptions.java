@@ -68,9 +68,9 @@ public final class PushSubscriptions {
 
     /** Sends a test notification to the caller's browsers. */
     public void sendTest(Call call, UserId user) {
-        Inputs.check(requireOwnAccount(call, user), requireEnabled(), checkTestRate(user));
+        Inputs.check(requireOwnAccount(call, user), requireEnabled());
         User recipient = readUser(call, user);
-        testMessageLimiter.consume(user);
+        countTest(user);
         sender.orElseThrow().sendTest(recipient);
     }
 
@@ -85,9 +85,13 @@ public final class PushSubscriptions {
                 : Optional.of(new Failure.FeatureDisabled(Failure.Feature.NOTIFICATIONS));
     }
 
-    private Optional<Failure> checkTestRate(UserId user) {
+    /** Synchronized, so that concurrent requests can't all pass the limit before the first is counted. */
+    private synchronized void countTest(UserId user) {
         long millis = testMessageLimiter.waitMillis(user);
-        return millis == 0 ? Optional.empty() : Optional.of(new Failure.Busy(TEST_LIMIT_NAME, millis));
+        if (millis > 0) {
+            throw new FailureException(new Failure.Busy(TEST_LIMIT_NAME, millis));
+        }
+        testMessageLimiter.consume(user);
     }
 
     /** Checks that the account is the caller's own: only a user's own browsers may receive their notifications. */
