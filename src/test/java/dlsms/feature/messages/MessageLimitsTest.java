@@ -1,8 +1,10 @@
 package dlsms.feature.messages;
 
+import static dlsms.service.UseCaseCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
@@ -66,6 +68,20 @@ class MessageLimitsTest {
 
         assertThat(countAccepted(() -> subscriptions.sendTest(callBy(ALICE), ALICE)))
                 .isEqualTo(5);
+    }
+
+    @Test
+    void wrongCodesFromAnotherUserDoNotCountAgainstTheOwner() {
+        settings.sendCode(callBy(ALICE), ALICE, ADDRESS);
+        for (int attempt = 0; attempt < 20; attempt++) {
+            assertThat(failure(() -> settings.confirmEmail(callBy(new UserId(2)), ALICE, ADDRESS, "wrong", false)))
+                    .asString()
+                    .contains("NOT_ALLOWED");
+        }
+
+        User alice = settings.confirmEmail(callBy(ALICE), ALICE, ADDRESS, lastCode, false);
+
+        assertThat(alice.details().profile().get(ProfileField.EMAIL)).isEqualTo(ADDRESS);
     }
 
     private static long countAccepted(Runnable request) {
