@@ -123,10 +123,12 @@ class LibraryProperties {
         steps.forEach(step -> RuleInvariants.run(library, step));
 
         assertThat(library.waitlist()).hasSize(1);
-        assertThat(library.events)
-                .last()
-                .matches(event -> event.recordChange().orElseThrow().cause() == Cause.CANCELLED);
+        assertThat(library.notifiedEntries()).isEmpty();
         RuleInvariants.freedSeatIsOfferedToAWaitingUser(steps, rules -> rules::decide);
+
+        library.later(Duration.ofHours(1));
+        library.tick();
+        assertThat(library.notifiedEntries()).hasSize(1);
     }
 
     /** Injected fault: the event of a no-show says that the reservation had already ended, so it frees no time. */
