@@ -33,7 +33,7 @@ public enum PromiseLimit {
     OTHER_TIMES(4, "If you wait without an end time, you may have to adjust the times to the rules."),
     SMALL_ROOM(4, "If staff gave you too small a room, its replacement can be as small."),
 
-    ANOTHER_TURN(5, "Somebody else may have time to answer an offer: by default 15 minutes by day, once told."),
+    ANOTHER_TURN(5, "Somebody else may still have time to answer an offer."),
     REPORTED_SEAT(5, "A reported seat isn't offered."),
     OTHER_OFFERS_COUNT(5, "Your other offers count as reservations."),
     DESK_STAFF(5, "Offers follow the rules even for desk staff."),
