@@ -139,12 +139,18 @@ class ForwardingTest {
     }
 
     @Test
-    void cancelledCallEndsWithoutBeingForwarded() {
+    void cancelledCallIsNotRetriedAgain() {
+        leader.andThenAlways(NOT_TAKEN);
         var call = new Call(
-                STAFF, "", Duration.ofHours(1), Call.Freshness.LINEARIZABLE, () -> true, CallerAddress.UNKNOWN);
+                STAFF,
+                "",
+                Duration.ofHours(1),
+                Call.Freshness.LINEARIZABLE,
+                () -> leader.forwarded.size() >= 3,
+                CallerAddress.UNKNOWN);
 
         assertThat(failure(() -> one.upkeep.probe().submit(call, "x", ""))).isInstanceOf(Failure.Unavailable.class);
-        assertThat(leader.forwarded).isEmpty();
+        assertThat(leader.forwarded).hasSize(3);
     }
 
     /** Each waiting call has a virtual thread, so the limit on proposals also bounds their memory. */

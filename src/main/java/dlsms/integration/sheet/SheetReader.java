@@ -306,7 +306,7 @@ public final class SheetReader {
         Column key = keyColumns.getFirst();
         String missing = mapping.fixedValues().containsKey(key.name())
                 ? "none of the column titles is known"
-                : "the column '" + key.displayName() + "' is missing";
+                : "there is no column '" + key.displayName() + "'";
         return new SheetFile.Unreadable(
                 (hasKeyElsewhere ? "row " + titleRow.number() + " is read as the titles, and " : "") + missing
                         + ": match the file's columns"

@@ -323,7 +323,8 @@ class ReservationsOverHttpTest extends SingleNodeTestBase {
                         .body())
                 .as("what staff have said stays")
                 .contains("12:00");
-        assertThat(json(node.send(post(node.byStaff(path), "{\"file\":\"AAAA\"}")))
+        String table = Base64.getEncoder().encodeToString("day,name".getBytes(StandardCharsets.UTF_8));
+        assertThat(json(node.send(post(node.byStaff(path), "{\"file\":\"" + table + "\"}")))
                         .get("detail")
                         .getAsString())
                 .contains("no calendar file");

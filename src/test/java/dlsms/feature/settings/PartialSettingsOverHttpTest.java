@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
@@ -112,9 +113,10 @@ class PartialSettingsOverHttpTest {
 
     @Test
     void localTimesInFilesAreRefusedUntilAZoneIsSet() {
-        String reservation = "label,start,end\nA1,2025-01-%1$s 09:00%2$s,2025-01-%1$s 14:00%2$s\n";
+        LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(30); // an old reservation would be deleted
+        String reservation = "label,start,end\nA1,%1$s 09:00%2$s,%1$s 14:00%2$s\n";
         List<List<String>> files = List.of(
-                List.of("reservations", reservation.formatted("13", "")),
+                List.of("reservations", reservation.formatted(day, "")),
                 List.of(
                         "seats",
                         "branch,area,label,closed_from,closed_until\nMain,Hall,A1,2099-01-13 09:00,2099-01-13 14:00\n"),
@@ -123,7 +125,7 @@ class PartialSettingsOverHttpTest {
         files.forEach(file -> assertThat(
                         imports(file.getFirst(), file.getLast()).get("problems").toString())
                 .contains("need a time zone"));
-        assertThat(imports("reservations", reservation.formatted("14", "-06:00"))
+        assertThat(imports("reservations", reservation.formatted(day.plusDays(1), "-06:00"))
                         .get("done")
                         .getAsBoolean())
                 .isTrue();
@@ -135,7 +137,10 @@ class PartialSettingsOverHttpTest {
                 .as(file.getFirst())
                 .isTrue());
         assertThat(staff.get("/v1/reservations/2").get("start_time").getAsString())
-                .isEqualTo("2025-01-13T15:00:00Z");
+                .isEqualTo(day.atTime(9, 0)
+                        .atZone(ZoneId.of("America/Chicago"))
+                        .toInstant()
+                        .toString());
     }
 
     @Test

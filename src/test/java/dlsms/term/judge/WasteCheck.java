@@ -247,10 +247,11 @@ final class WasteCheck {
 
     /**
      * Returns what the user can have once the seat's last user has left and the turnover has passed. A turnover doesn't
-     * hide a closure, a report or another user's offer, whose end leads to the offer.
+     * hide closed hours, a closure, a report or another user's offer, whose end leads to the offer.
      */
     private Slot afterTurnover(WaitlistEntry entry, SeatId seat, Slot wanted, Slot freed) {
-        if (observations.seat(seat).isClosed(wanted)
+        if (!observations.calendar(seat).isOpen(wanted.start(), wanted.end())
+                || observations.seat(seat).isClosed(wanted)
                 || observations.isReported(observations.seat(seat), wanted)
                 || observations.notifications.isSomebodysTurn(seat, wanted)) {
             return wanted;

@@ -165,7 +165,7 @@ class HoursImportsTest {
                         "Period,Mo,Di\n2027-07-01 - 2027-08-31,8-20,8-20",
                         "column 'date'",
                         "Dec 24 Thursday,Dec 25 Friday\n8-14,closed",
-                        "is missing",
+                        "there is no column",
                         "Mo,Di" + "\n8-20,8-20".repeat(5_001),
                         "at most 5000")
                 .forEach((grid, why) ->

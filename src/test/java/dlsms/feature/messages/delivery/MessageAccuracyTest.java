@@ -108,10 +108,13 @@ class MessageAccuracyTest extends MessageProducerFixture {
     }
 
     @Test
-    void offerEndedByStaffSendsNoExpiryMessage() {
+    void blockIsToldTogetherWithTheWithdrawnOffer() {
         offerToBen();
         does(Actor.SYSTEM, new LibraryCommand.ChangeUser(BEN, UserChange.NONE.withBlocked(Optional.of(true))));
-        assertThat(kindsFor(BEN)).containsExactly(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.BLOCKED);
+        assertThat(kindsFor(BEN)).containsExactly(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.WAITS_ON);
+        assertThat(mail.letters.getLast().furtherParts())
+                .extracting(part -> part.notice().kind())
+                .containsExactly(PersonalNotice.Kind.BLOCKED);
     }
 
     @Test
