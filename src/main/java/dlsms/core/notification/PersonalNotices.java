@@ -399,17 +399,17 @@ public final class PersonalNotices {
 
     /**
      * Returns the notice that a reservation has got another deadline without its holder's doing, as when a gate starts
-     * a break, or an outage postpones a check-in.
+     * a break, or an outage postpones a check-in. A check-in that no longer carries over is told whoever caused it.
      */
     private static Optional<PersonalNotice> changedStepNotice(
             OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
         return changed.before().orElse(null) instanceof Reservation before
                         && changed.after().orElse(null) instanceof Reservation after
                         && changed.cause() != Cause.MESSAGE_DELAYED // the delayed message states the new deadline
-                        && !entry.actor().user().equals(after.user())
                         && ownDeadline(after).isPresent()
                         && (changed.cause() == Cause.CHECK_IN_NEEDED
-                                || !ownDeadline(after).equals(ownDeadline(before)))
+                                || !entry.actor().user().equals(after.user())
+                                        && !ownDeadline(after).equals(ownDeadline(before)))
                 ? Optional.of(PersonalNotice.of(
                         id, after.user(), PersonalNotice.Kind.NEXT_STEP_CHANGED, entry.stamp(), after))
                 : Optional.empty();

@@ -22,6 +22,7 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Campus;
+import dlsms.core.rules.Library;
 import dlsms.core.rules.LendingFixture;
 import java.time.Duration;
 import java.util.List;
@@ -243,6 +244,19 @@ class DelayedMessagesTest {
         Reservation next = accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
 
         campus.library.does(new LibraryCommand.ChangeEnd(first.id(), campus.at("09:30")));
+        campus.ticksUntil("10:30");
+
+        assertThat(campus.status(next)).isEqualTo(Reservation.Status.CONFIRMED);
+        assertThat(mail.send(campus.ann.id(), Kind.NEXT_STEP_CHANGED)).contains("Check in by 10:45");
+    }
+
+    @Test
+    void studentWhoShortensHerOwnStayIsToldToCheckInForTheNextOne() {
+        Reservation first = accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
+        Reservation next = accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
+
+        campus.library.does(
+                Library.student(campus.ann.id().value()), new LibraryCommand.ChangeEnd(first.id(), campus.at("09:30")));
         campus.ticksUntil("10:30");
 
         assertThat(campus.status(next)).isEqualTo(Reservation.Status.CONFIRMED);
