@@ -60,6 +60,16 @@ class OffersAtNightTest {
     }
 
     @Test
+    void ruleThatIsSetDuringTheNightAppliesOnlyToNewOffers() {
+        cancelledAt("23:40", "10:00");
+        campus.sets("{offer_minutes: 0}");
+
+        campus.ticksUntil("2026-03-03 08:15");
+
+        assertThat(campus.cem.offeredSeats()).containsExactly(DESK);
+    }
+
+    @Test
     void offerEndsWithItsTimeAndThenKeepsTheEntry() {
         campus.sets("{offer_minutes: 120}");
         var anns = accepted(campus.ann.reserves(DESK, campus.from("08:00", "09:00")));
