@@ -55,6 +55,7 @@ final class WaitlistCodec {
             case WaitlistMark.Skipped skipped ->
                 record.getSkippedBuilder()
                         .setUntil(Micros.of(skipped.until()))
+                        .setTold(skipped.isTold())
                         .addAllSlots(
                                 skipped.slots().stream().map(ValueCodec::encode).toList());
             case WaitlistMark.Turn turn ->
@@ -89,7 +90,8 @@ final class WaitlistCodec {
             case SKIPPED ->
                 Optional.of(new WaitlistMark.Skipped(
                         Micros.toInstant(wait.getUntil()),
-                        wait.getSlotsList().stream().map(ValueCodec::decode).toList()));
+                        wait.getSlotsList().stream().map(ValueCodec::decode).toList(),
+                        wait.getTold()));
             case TURN ->
                 Optional.of(new WaitlistMark.Turn(
                         Micros.toInstant(wait.getUntil()),

@@ -16,8 +16,9 @@ public sealed interface WaitlistMark {
      *
      * @param until when to try again
      * @param slots the periods that were free, in ascending order
+     * @param isTold whether the user was told that a reservation of their own is in the way
      */
-    record Skipped(Instant until, List<Slot> slots) implements WaitlistMark {}
+    record Skipped(Instant until, List<Slot> slots, boolean isTold) implements WaitlistMark {}
 
     /**
      * The user was notified of a seat without getting an offer, as the original system's clients expect.
@@ -40,7 +41,8 @@ public sealed interface WaitlistMark {
 
     default void hashInto(StableHash hash) {
         switch (this) {
-            case Skipped skipped -> skipped.slots().forEach(slot -> add(hash.add("skipped"), skipped.until(), slot));
+            case Skipped(Instant until, List<Slot> slots, boolean isTold) ->
+                slots.forEach(slot -> add(hash.add(isTold ? "told" : "skipped"), until, slot));
             case Turn turn -> add(hash.add("turn").add(turn.seat().value()), turn.until(), turn.slot());
             case Expired _ -> hash.add("expired");
         }

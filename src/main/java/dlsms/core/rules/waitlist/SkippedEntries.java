@@ -111,7 +111,7 @@ public final class SkippedEntries {
                     for (FreeSeat each : freeSeats) {
                         after = withMark(after, each);
                     }
-                    if (before.skipped().isEmpty() && freeSeats.stream().anyMatch(each -> hasOtherSeat(before, each))) {
+                    if (!isTold(before) && freeSeats.stream().anyMatch(each -> hasOtherSeat(before, each))) {
                         events.add(LibraryEvent.Changed.updated(Cause.WAIT_HAS_SEAT, before, markedAsTold(after)));
                     } else if (!after.equals(before)) {
                         events.add(LibraryEvent.Changed.updated(Cause.WAITER_SKIPPED, before, after));
@@ -129,8 +129,12 @@ public final class SkippedEntries {
     /** The mark keeps the user from being told again for each seat that becomes free. */
     private static WaitlistEntry markedAsTold(WaitlistEntry entry) {
         Slot period = entry.requestedPeriod().orElseThrow();
-        return entry.withMark(
-                entry.mark().or(() -> Optional.of(new WaitlistMark.Skipped(period.end(), List.of(period)))));
+        Instant until = entry.skipped().map(WaitlistMark.Skipped::until).orElse(period.end());
+        return entry.withMark(Optional.of(new WaitlistMark.Skipped(until, List.of(period), true)));
+    }
+
+    private static boolean isTold(WaitlistEntry entry) {
+        return entry.skipped().filter(WaitlistMark.Skipped::isTold).isPresent();
     }
 
     /**
@@ -157,7 +161,7 @@ public final class SkippedEntries {
                 .limit(MISSED_SLOTS_MAX)
                 .sorted(Slot.ORDER)
                 .toList();
-        return entry.withMark(until.map(time -> new WaitlistMark.Skipped(time, slots)));
+        return entry.withMark(until.map(time -> new WaitlistMark.Skipped(time, slots, isTold(entry))));
     }
 
     /**

@@ -55,8 +55,8 @@ public final class WaitlistTicks {
         if (!context.state().draws().isDue(context.now())) {
             return LibraryEvent.Changed.updated(Cause.WAIT_RESUMED, entry, entry.withMark(Optional.empty()));
         }
-        var later = new WaitlistMark.Skipped(
-                context.now().plus(DRAW_WAIT), entry.skipped().orElseThrow().slots());
+        WaitlistMark.Skipped due = entry.skipped().orElseThrow();
+        var later = new WaitlistMark.Skipped(context.now().plus(DRAW_WAIT), due.slots(), due.isTold());
         return LibraryEvent.Changed.updated(Cause.WAITER_SKIPPED, entry, entry.withMark(Optional.of(later)));
     }
 

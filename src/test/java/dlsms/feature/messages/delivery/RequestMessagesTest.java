@@ -67,9 +67,33 @@ class RequestMessagesTest {
         campus.dana.cancels(accepted(campus.dana.reservesFor(2, ROOM, meeting)));
 
         assertThat(mailbox.of(ann, Kind.WAIT_HAS_SEAT)).hasSize(1);
-        assertThat(mailbox.text(ann, Kind.WAIT_HAS_SEAT)).contains("10:00 – 12:00", "shorten or cancel");
+        assertThat(mailbox.text(ann, Kind.WAIT_HAS_SEAT))
+                .as("no seat is held for her, so she isn't advised to give up her own")
+                .contains("10:00 – 12:00", "You keep your reservation")
+                .doesNotContain("cancel");
         ann.changesEnd(desk, meeting.start());
         assertThat(ann.offeredSeats()).containsExactly(ROOM);
+    }
+
+    @Test
+    void studentWhoWasSkippedForAQuotaBeforeIsAlsoToldOfHerDesk() {
+        campus.sets("{open_reservations_max: 1}");
+        Slot meeting = campus.from("10:00", "12:00");
+        Reservation early = accepted(ann.reserves(Campus.OTHER_DESK, campus.from("08:00", "08:30")));
+        Reservation taken = accepted(campus.ben.reservesFor(2, ROOM, meeting));
+        accepted(campus.cem.reservesFor(2, ROOM, campus.from("14:00", "16:00")));
+        ann.waitsFor(ROOM, meeting);
+        campus.ben.cancels(taken);
+        taken = accepted(campus.dana.reservesFor(2, ROOM, meeting));
+        assertThat(campus.library.state.waitlistOf(ann.id()).getFirst().skipped())
+                .isPresent();
+        campus.sets("{seats_at_a_time_max: 1}");
+        ann.cancels(early);
+        accepted(ann.reserves(DESK, campus.from("09:00", "17:00")));
+
+        campus.dana.cancels(taken);
+
+        assertThat(mailbox.of(ann, Kind.WAIT_HAS_SEAT)).hasSize(1);
     }
 
     @Test
