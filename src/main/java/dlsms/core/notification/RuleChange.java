@@ -5,8 +5,11 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.ReservationId;
@@ -16,6 +19,7 @@ import dlsms.core.statemachine.CalendarChanges;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -30,6 +34,7 @@ import java.util.TreeSet;
  * @param records the changes of booking rules and opening hours
  * @param formerGroups the previous group of each user whose group has changed
  * @param formerSeats the previous state of each seat that has another name or area
+ * @param renamedPlaces the branches and areas that have another name
  * @param endedBreaks reservations whose break would have outlasted them, but is ended by the entry
  * @param changedReservations those that the entry itself changes, which have their own notices
  */
@@ -39,6 +44,7 @@ public record RuleChange(
         List<LibraryEvent.Changed> records,
         SortedMap<UserId, String> formerGroups,
         SortedMap<SeatId, Seat> formerSeats,
+        List<Scope> renamedPlaces,
         List<Reservation> endedBreaks,
         SortedSet<ReservationId> changedReservations) {
 
@@ -51,11 +57,13 @@ public record RuleChange(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new ArrayList<>(),
+                new ArrayList<>(),
                 new TreeSet<>());
         entry.events().forEach(event -> event.recordChange().ifPresent(each -> change.add(each, entry.actor())));
         return change.records.isEmpty()
                         && change.formerGroups.isEmpty()
                         && change.formerSeats.isEmpty()
+                        && change.renamedPlaces.isEmpty()
                         && change.endedBreaks.isEmpty()
                 ? Optional.empty()
                 : Optional.of(change);
@@ -73,6 +81,9 @@ public record RuleChange(
             when before instanceof Seat old
                     && !CalendarChanges.visibleFields(old).equals(CalendarChanges.visibleFields(seat)) ->
                 formerSeats.putIfAbsent(seat.id(), old);
+            case PlaceDetails place
+            when !place.scope().branch().isEmpty() && !names(changed.before()).equals(names(changed.after())) ->
+                renamedPlaces.add(place.scope());
             case Reservation reservation -> {
                 changedReservations.add(reservation.id());
                 if (before instanceof Reservation old && isCutShort(old, reservation, actor)) {
@@ -81,6 +92,12 @@ public record RuleChange(
             }
             default -> {}
         }
+    }
+
+    private static List<Object> names(Optional<StateRecord> details) {
+        return details.orElse(null) instanceof PlaceDetails place
+                ? List.of(place.name(), place.translatedNames())
+                : List.of("", Map.of());
     }
 
     private boolean isCutShort(Reservation before, Reservation after, Actor actor) {

@@ -10,8 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.EmailedEntry;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.SeatChange;
@@ -128,6 +130,21 @@ class EmailedEntriesTest {
                 .allSatisfy(calendar -> assertThat(calendar.entries())
                         .singleElement()
                         .matches(entry -> entry.title().startsWith("Room Oak")));
+    }
+
+    @Test
+    void followsARenamedArea() {
+        emailedMeeting();
+        campus.waitsUntil("08:01");
+        Scope area = Scope.of(campus.library.state.seat(ROOM).orElseThrow());
+        var name = new PlaceDetails.Change(Optional.of("Annex"), Optional.empty(), Optional.empty(), Optional.empty());
+
+        campus.library.does(new LibraryCommand.ChangePlace(area, name));
+
+        assertThat(calendars.values())
+                .allSatisfy(calendar -> assertThat(calendar.entries())
+                        .singleElement()
+                        .matches(entry -> entry.title().contains("Annex")));
     }
 
     @Test
