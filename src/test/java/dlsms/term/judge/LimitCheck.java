@@ -7,6 +7,7 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
@@ -48,6 +49,10 @@ final class LimitCheck {
                 .forEach(change -> shortenedEntries.add(List.of(
                         change.record().criteria().user(),
                         change.record().criteria().slot())));
+        if (step.command() instanceof LibraryCommand.Undo
+                && step.changes(Seat.class).stream().anyMatch(change -> change.cause() == Cause.SEAT_REPORT_ENDED)) {
+            reports.getOrDefault(step.actor().user(), new ArrayDeque<>()).pollLast(); // an undone report doesn't count
+        }
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation after = change.record();
             boolean addsTime = change.before().stream()

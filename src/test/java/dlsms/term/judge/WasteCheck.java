@@ -168,8 +168,10 @@ final class WasteCheck {
             change.before()
                     .flatMap(WaitlistEntry::offer)
                     .filter(offer -> !offer.isPassedOn())
-                    .ifPresent(offer ->
-                            check(new Vacancy(occasion, offer.seat(), offer.slot(), Optional.of(entry.user()))));
+                    .ifPresent(offer -> check(
+                            offer.slot().end().isAfter(observations.now())
+                                    ? new Vacancy(occasion, offer.seat(), offer.slot(), Optional.of(entry.user()))
+                                    : new Vacancy(Occasion.NEW_MATCH, offer.seat(), thisMoment(), Optional.empty())));
         }
         if (entry.equals(waiting.get(entry.id())) && !change.before().equals(change.after())) {
             observations.state.seats().forEach(seat -> checkMatch(entry, seat));

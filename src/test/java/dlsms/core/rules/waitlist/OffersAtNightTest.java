@@ -82,6 +82,18 @@ class OffersAtNightTest {
     }
 
     @Test
+    void seatWhoseHoldLastsToTheEndOfItsTimeIsOfferedForALongerPeriod() {
+        campus.sets("{hold_minutes: 30}");
+        accepted(campus.ann.sitsDown(DESK, campus.at("09:45")));
+        campus.ben.waitsFor(DESK, campus.from("09:00", "10:00"));
+        campus.cem.waitsFor(DESK, campus.from("09:00", "12:00"));
+
+        campus.ticksUntil("10:00");
+
+        assertThat(campus.cem.offeredSeats()).containsExactly(DESK);
+    }
+
+    @Test
     void offerThatTheRulesEndAtNightUsesUpNoEntry() {
         campus.sets("{offer_minutes: 10, reserve_before_minutes: 420}");
         cancelledAt("23:40", "10:00");
