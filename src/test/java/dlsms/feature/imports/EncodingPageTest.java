@@ -88,6 +88,21 @@ class EncodingPageTest {
     }
 
     @Test
+    void correctedFileKeepsTheChosenEncoding(@TempDir Path folder) throws IOException {
+        browser.open(node.uri("/staff#people"));
+        browser.pressText("Import");
+        browser.find("#table").upload(Files.write(folder.resolve("people.csv"), EncodingsTest.HUNGARIAN));
+        browser.set(MENU, "windows-1250");
+        browser.await("dialog .preview", "Szűcs Gergő");
+
+        browser.find("#table")
+                .upload(Files.writeString(
+                        folder.resolve("fixed.csv"), "id;name\nH104;Fűzi Benő\n", Charset.forName("windows-1250")));
+
+        browser.await("dialog .preview", "Fűzi Benő");
+    }
+
+    @Test
     void listOfAllPeopleHasTheMenu(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("all.csv"), "id,name\nS2021001,Zoé\n", Charset.forName("windows-1252"));

@@ -98,6 +98,9 @@ class MappingPageTest {
 
         browser.await("dialog .preview", "Name: Lea");
         browser.await("dialog .preview", "Name: Mira");
+
+        browser.find("#table").upload(Files.writeString(folder.resolve("other.csv"), "Neptun,Teljes név\nN1,Anna\n"));
+        browser.await("dialog .title-question", "Neptun");
     }
 
     @Test

@@ -39,6 +39,9 @@ const labelLanguagesMax = 4;
 const sampleLinesMax = 3;
 const sampleCharsMax = 120;
 
+/** The encoding that staff chose last. The next file, such as the corrected one, probably has it too. */
+let lastChosen = '';
+
 /**
  * Returns the encoding in which Excel saves CSV files on a computer with this language.
  * @param {string} tag
@@ -107,7 +110,7 @@ export class EncodingChoice {
       this.isRefused = Boolean(name);
       if (!name) {
         const library = await ask('/v1/library');
-        await this.choose(usualEncoding(library.default_language || language));
+        await this.choose(lastChosen || usualEncoding(library.default_language || language));
       }
     }
     // Staff may also have chosen another encoding while the preview was loading.
@@ -123,7 +126,8 @@ export class EncodingChoice {
   /** @param {() => unknown} onChange requests the preview again */
   render(onChange) {
     const change = async (/** @type {Event} */ event) => {
-      await this.choose(inputValue(event));
+      lastChosen = inputValue(event);
+      await this.choose(lastChosen);
       onChange();
       show();
     };

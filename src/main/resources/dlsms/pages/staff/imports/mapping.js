@@ -194,7 +194,10 @@ export function carryOver(mapping, before, after) {
     return { ...mapping, titleRow };
   }
   if (mapping.titleRow === 0) {
-    return after.title_row_in_doubt ? mapping : noMapping;
+    const isSameList = after.title_row_choices?.some(({ row, text }) =>
+      before.title_row_choices?.some((each) => each.row === row && each.text === text),
+    );
+    return after.title_row_in_doubt && isSameList ? mapping : noMapping;
   }
   const [oldTitles, titles] = [before, after].map(({ columns = [] }) => columns.map((each) => each.title));
   if (mapping === noMapping || 2 * oldTitles.filter((title) => titles.includes(title)).length < oldTitles.length) {
