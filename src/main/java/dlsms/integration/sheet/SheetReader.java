@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -208,10 +209,34 @@ public final class SheetReader {
     }
 
     private SheetFile readText(List<RawRows> separators, ReadBudget budget) throws IOException {
-        List<RawRows> bestCandidates = findBestCandidates(separators);
+        List<RawRows> candidates = mapping.hasTitles() ? separators : List.of(findWidest(commaLast(separators)));
+        List<RawRows> bestCandidates = findBestCandidates(candidates);
         return bestCandidates.isEmpty()
-                ? missingHeaderError(separators)
+                ? missingHeaderError(commaLast(candidates))
                 : readTable(bestCandidates.getFirst(), "", budget);
+    }
+
+    /** Unless known titles decide, the comma loses a tie, because it also occurs in names: "70011;Example, Mira". */
+    private static List<RawRows> commaLast(List<RawRows> separators) {
+        List<RawRows> reordered = new ArrayList<>(separators);
+        Collections.rotate(reordered, -1);
+        return reordered;
+    }
+
+    /** Returns the first of the separators that split the median row into the most cells. */
+    private static RawRows findWidest(List<RawRows> separators) throws IOException {
+        var byWidth = new TreeMap<Integer, RawRows>();
+        for (RawRows rows : separators) {
+            List<RawRows.Row> top = new ArrayList<>();
+            readFirstRows(rows, top);
+            List<Integer> widths = top.stream()
+                    .map(row -> row.cells().size())
+                    .filter(width -> width > 0)
+                    .sorted()
+                    .toList();
+            byWidth.putIfAbsent(widths.isEmpty() ? 0 : widths.get(widths.size() / 2), rows);
+        }
+        return byWidth.lastEntry().getValue();
     }
 
     /** Reads the sheet with the most recognized columns. Fails if several sheets with data match equally well. */
@@ -259,11 +284,8 @@ public final class SheetReader {
     private List<RawRows> findBestCandidates(List<RawRows> candidates) throws IOException {
         var byColumnCount = new TreeMap<Integer, List<RawRows>>();
         for (RawRows rows : candidates) {
-            // Without titles, the best separator is the one that gives the most columns.
             findHeader(rows)
-                    .map(header -> mapping.hasTitles()
-                            ? header.headerRow().columns().size()
-                            : header.headerRow().titles().size())
+                    .map(header -> header.headerRow().columns().size())
                     .ifPresent(columnCount -> byColumnCount
                             .computeIfAbsent(columnCount, count -> new ArrayList<>())
                             .add(rows));

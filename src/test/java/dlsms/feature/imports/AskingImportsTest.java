@@ -72,6 +72,18 @@ class AskingImportsTest {
                 .isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {";", "\t", "|"})
+    void commasInNamesDoNotSeparateTheColumnsOfAListWithoutTitles(String separator) {
+        String list = "70041;Example, Mira\n70042;Sample, Jonas, Dr.\n70043;Test, Lea\n".replace(";", separator);
+
+        JsonObject report = take("users", list, BY_LETTERS + PREVIEW);
+
+        assertThat(report.get("rows").toString()).contains("student_id: 70041, name: Example, Mira");
+        assertThat(take("users", list, PREVIEW).get("title_row_choices").toString())
+                .contains("70041, Example, Mira");
+    }
+
     @Test
     void unknownTitlesThatResembleNoValueAreReadAndQuoted() {
         JsonObject report = take("users", "Azonosító,Név\n70021,Gergő\n", idIs("Azonosító") + PREVIEW);
@@ -137,6 +149,28 @@ class AskingImportsTest {
                 .startsWith(
                         "this cell is empty, but every row needs it",
                         "the text must be one address, such as ann@uni.example");
+    }
+
+    @Test
+    void emptyCellsAndReversedDaysAreDescribedInPlainWords() {
+        String empty = "this cell is empty, but every row needs it";
+        String reversed = "the last day must not be before the first day";
+
+        assertThat(problems("bookingRules", "rule,value,first_day,last_day\n,5,,\nminutes_max,5,2031-03-05,2031-03-01"))
+                .containsExactly(empty, reversed);
+        assertThat(problems(
+                        "loans",
+                        "branch,area,label,student_id,first_day,last_day\n"
+                                + "Main Library,Lockers,L1,S2021001,2031-03-05,2031-03-01"))
+                .containsExactly(reversed);
+        assertThat(problems("reservations", "number,student_id,start,end,status\n5,S2021001,,2023-07-13T12:00Z,"))
+                .containsExactly(empty, empty);
+    }
+
+    private static List<String> problems(String kind, String table) {
+        return take(kind, table, PREVIEW).getAsJsonArray("problems").asList().stream()
+                .map(each -> each.getAsJsonObject().get("text").getAsString())
+                .toList();
     }
 
     @ParameterizedTest

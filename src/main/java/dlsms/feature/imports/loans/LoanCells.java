@@ -76,7 +76,7 @@ final class LoanCells {
         Optional<LocalDate> firstDay = line.cell(DayRangeCells.FIRST_DAY).isEmpty()
                 ? Optional.empty()
                 : dates.readDate(line, DayRangeCells.FIRST_DAY);
-        Optional<LocalDate> lastDay = dates.readDate(line, DayRangeCells.LAST_DAY);
+        Optional<LocalDate> lastDay = dates.readLastDay(line, firstDay);
         return cells.problemCount() == problemCountBefore
                 ? Optional.of(parseLoan(line, place, user.orElseThrow().id(), firstDay, lastDay.orElseThrow()))
                 : Optional.empty();

@@ -143,8 +143,7 @@ final class ReservationTable {
         Optional<Status> status =
                 hasStatusColumn ? ReservationColumns.parseStatus(line.cell(STATUS)) : Optional.of(Status.CONFIRMED);
         if (status.isEmpty()) {
-            cells.reportProblem(
-                    line, STATUS, "'" + line.cell(STATUS) + "' must be confirmed, completed, no-show or cancelled");
+            cells.reportBadValue(line, STATUS, "must be confirmed, completed, no-show or cancelled");
         }
         if (seat.isEmpty()) {
             return Optional.empty(); // without the seat there is no time zone
@@ -335,7 +334,7 @@ final class ReservationTable {
         if (cell.isEmpty()) {
             cells.reportProblem(line, START, "'" + line.cell(START) + "' has no date: write it like 2026-12-24 08:00");
         } else if (day.isEmpty()) {
-            cells.reportProblem(line, DATE, formatParseError(cell, "date", "2026-12-24"));
+            cells.reportBadValue(line, DATE, formatParseError(cell, "date", "2026-12-24"));
         }
         return day;
     }
@@ -358,20 +357,19 @@ final class ReservationTable {
                 .parse(line.cell(column))
                 .or(() -> dateParser.parseWithoutYear(line.cell(column), line.cell(CREATED)));
         if (moment.isEmpty()) {
-            cells.reportProblem(line, column, formatParseError(line.cell(column), "time", "2026-12-24 08:00"));
+            cells.reportBadValue(line, column, formatParseError(line.cell(column), "time", "2026-12-24 08:00"));
         }
         return moment;
     }
 
     private String formatParseError(String cell, String kind, String example) {
         if (DateTimeCells.lacksYear(cell)) {
-            return "'" + cell
-                    + "' has no year, and its weekday and the column 'created' don't determine one: write it like "
+            return "has no year, and its weekday and the column 'created' don't determine one: write it like "
                     + example;
         }
         String why = dateParser
                 .errorMessage(cell)
                 .orElse(DateTimeCells.isAmbiguous(cell) ? "could mean two different dates" : "is not a " + kind);
-        return "'" + cell + "' " + why + ": write it like " + example;
+        return why + ": write it like " + example;
     }
 }

@@ -145,7 +145,7 @@ final class RuleTable {
         var texts = new TreeMap<BookingRule, String>();
         BookingRule rule = RULES_BY_KEY.get(Column.key(line.cell(RULE)));
         if (rule == null) {
-            cells.reportProblem(line, RULE, "'" + line.cell(RULE) + "' is not the name of a rule, such as minutes_max");
+            cells.reportBadValue(line, RULE, "is not the name of a rule, such as minutes_max");
         } else if (rule.kind() == BookingRule.Kind.TEXT) {
             texts.put(rule, cells.readText(line, VALUE, any -> Optional.empty()).orElse(""));
         } else {
@@ -155,8 +155,7 @@ final class RuleTable {
                 cells.readText(line, EXPLANATION, TextRule.EXPLANATION).orElse("");
         int problemsBeforeDays = cells.problemCount();
         var terms = new RuleTerms(texts, readDays(line), readWeekdays(line), explanation);
-        if (cells.problemCount() > problemsBeforeDays
-                || terms.days().stream().anyMatch(days -> days.last().isBefore(days.first()))) {
+        if (cells.problemCount() > problemsBeforeDays) {
             groups.markDaysUnknown(line);
         }
         var input = new SetBookingRules(readScope(line), values, terms);
@@ -197,7 +196,7 @@ final class RuleTable {
                         && line.cell(DayRangeCells.LAST_DAY).isEmpty()
                 ? Optional.empty()
                 : dates.readDate(line, DayRangeCells.FIRST_DAY)
-                        .flatMap(first -> dates.readDate(line, DayRangeCells.LAST_DAY)
+                        .flatMap(first -> dates.readLastDay(line, Optional.of(first))
                                 .map(last -> new RuleTerms.Days(first, last)));
     }
 

@@ -134,6 +134,12 @@ public final class CellReader {
                 ErrorValues.isError(cell) ? "'" + cell + "' " + ErrorValues.ERROR_MESSAGE : text);
     }
 
+    /** Reports a required cell that is empty, or quotes its value before {@code why}. */
+    public void reportBadValue(SheetFile.Line line, Column column, String why) {
+        String cell = line.cell(column);
+        reportProblem(line, column, cell.isEmpty() ? EMPTY_CELL_MESSAGE : "'" + cell + "' " + why);
+    }
+
     /** Reports a table-level problem. */
     public void reportProblem(String text) {
         reportProblem(0, "", text);

@@ -49,6 +49,16 @@ public final class DayRangeCells {
         this.cells = cells;
     }
 
+    /** Reads the required last day, or reports a problem. */
+    public Optional<LocalDate> readLastDay(SheetFile.Line line, Optional<LocalDate> firstDay) {
+        Optional<LocalDate> lastDay = readDate(line, LAST_DAY);
+        if (firstDay.isPresent() && lastDay.filter(firstDay.get()::isAfter).isPresent()) {
+            cells.reportProblem(line, LAST_DAY, "the last day must not be before the first day");
+            return Optional.empty();
+        }
+        return lastDay;
+    }
+
     /** Reads a required date, or reports a problem. A time of day after it is ignored. */
     public Optional<LocalDate> readDate(SheetFile.Line line, Column column) {
         String cell = line.cell(column);

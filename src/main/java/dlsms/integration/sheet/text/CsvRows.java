@@ -50,7 +50,7 @@ public final class CsvRows implements RawRows {
         this.budget = budget;
     }
 
-    /** Returns one candidate reader for each possible separator. */
+    /** Returns one candidate reader for each possible separator, beginning with the comma. */
     public static List<RawRows> of(byte[] file, Optional<Charset> encoding, ReadBudget budget) throws IOException {
         TextFile text = TextFile.of(file, encoding);
         Matcher separatorLine = SEPARATOR_LINE.matcher(readPrefix(text, SEPARATOR_LINE_CHARS_MAX));
