@@ -64,13 +64,12 @@ public final class Imports {
         };
     }
 
-    /** Imports the file. Any error prevents the whole import, unless the rows with errors can be skipped. */
-    public ImportReport importFile(Call call, Kind kind, Upload upload, ImportOptions options) {
-        return start(call, kind, upload, options).get();
-    }
-
-    /** Like {@link #importFile}, but the caller can drop the file before it waits; see {@link ImportQueue#submit}. */
-    Supplier<ImportReport> start(Call call, Kind kind, Upload upload, ImportOptions options) {
+    /**
+     * Starts an import. Any error prevents the whole import, unless the rows with errors can be skipped.
+     *
+     * @return waits for the report, so the caller can drop the file first; see {@link ImportQueue#submit}
+     */
+    public Supplier<ImportReport> start(Call call, Kind kind, Upload upload, ImportOptions options) {
         Supplier<ImportReport> report = queue.submit(
                 call, kind.name(), upload, options, job -> new TableImport(job, tableFor(kind, job), options).run());
         return () -> withCodes(call, kind, report.get());

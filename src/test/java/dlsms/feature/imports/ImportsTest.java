@@ -42,8 +42,9 @@ class ImportsTest {
 
     private ImportReport take(Imports.Kind kind, byte[] file, boolean previewOnly) {
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        return one.imports.importFile(
-                call, kind, new Upload(ByteString.copyFrom(file), ""), Choices.NONE.toOptions(previewOnly));
+        return one.imports
+                .start(call, kind, new Upload(ByteString.copyFrom(file), ""), Choices.NONE.toOptions(previewOnly))
+                .get();
     }
 
     private static byte[] bytes(String text) {
@@ -122,8 +123,12 @@ class ImportsTest {
     void repeatedImportRequestReturnsTheSameReport() {
         var call = new Call(STAFF, "one request", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var upload = new Upload(ByteString.copyFromUtf8("id,name\nN1,Ann\nN2,Ben\n"), "");
-        var first = one.imports.importFile(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT);
-        var second = one.imports.importFile(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT);
+        var first = one.imports
+                .start(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT)
+                .get();
+        var second = one.imports
+                .start(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT)
+                .get();
         assertThat(first.codes()).hasSize(2);
         assertThat(second).isEqualTo(first);
         assertThat(call.basis().isReplayed()).isTrue();

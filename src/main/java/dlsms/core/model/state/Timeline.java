@@ -34,11 +34,6 @@ final class Timeline<T> {
         return versions.getFirst().replacedByIndex();
     }
 
-    /** Returns when the oldest value was replaced. */
-    Instant firstChangeTime() {
-        return versions.getFirst().until();
-    }
-
     T at(Instant moment) {
         return versions.stream()
                 .filter(version -> version.until().isAfter(moment))

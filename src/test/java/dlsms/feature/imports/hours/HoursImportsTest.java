@@ -62,11 +62,13 @@ class HoursImportsTest {
     }
 
     private ImportReport take(byte[] file, boolean previewOnly) {
-        return one.imports.importFile(
-                call(),
-                Imports.Kind.OPENING_HOURS,
-                new Upload(ByteString.copyFrom(file), ""),
-                Choices.NONE.toOptions(previewOnly));
+        return one.imports
+                .start(
+                        call(),
+                        Imports.Kind.OPENING_HOURS,
+                        new Upload(ByteString.copyFrom(file), ""),
+                        Choices.NONE.toOptions(previewOnly))
+                .get();
     }
 
     private OpeningHours ofMainLibrary() {
@@ -226,18 +228,24 @@ class HoursImportsTest {
         var said = Map.of("Haus", "branch", "Wann", "day", "Auf", "opens", "Zu", "closes", "Nr", "");
         var how = Choices.IMPORT;
         assertThat(one.imports
-                        .importFile(
+                        .start(
                                 call(),
                                 Imports.Kind.OPENING_HOURS,
                                 new Upload(ByteString.copyFrom(file), "", new Mapping(said, Map.of(), List.of())),
                                 how)
+                        .get()
                         .done())
                 .isTrue();
         assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
 
         var wrong = new Mapping(Map.of("Auf", "begins"), Map.of(), List.of());
-        assertThatThrownBy(() -> one.imports.importFile(
-                        call(), Imports.Kind.OPENING_HOURS, new Upload(ByteString.copyFrom(file), "", wrong), how))
+        assertThatThrownBy(() -> one.imports
+                        .start(
+                                call(),
+                                Imports.Kind.OPENING_HOURS,
+                                new Upload(ByteString.copyFrom(file), "", wrong),
+                                how)
+                        .get())
                 .isInstanceOf(FailureException.class);
     }
 

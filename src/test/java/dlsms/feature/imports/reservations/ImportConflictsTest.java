@@ -29,7 +29,8 @@ class ImportConflictsTest extends ReservationImportFixture {
         propose(ALICE, new LibraryCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(ago(-120), ago(-180))));
         var closed = ByteString.copyFromUtf8("number,branch,area,closed\n4,Main Library,Silent Study Zone,yes\n");
         assertThat(one.imports
-                        .importFile(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), Choices.IMPORT)
+                        .start(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), Choices.IMPORT)
+                        .get()
                         .problems())
                 .isEmpty();
         String table = String.join(

@@ -93,11 +93,13 @@ public abstract class ReservationImportFixture {
     }
 
     ImportReport take(Actor actor, byte[] file, boolean previewOnly) {
-        return one.imports.importFile(
-                call(actor),
-                Imports.Kind.RESERVATIONS,
-                new Upload(ByteString.copyFrom(file), ""),
-                choices.toOptions(previewOnly));
+        return one.imports
+                .start(
+                        call(actor),
+                        Imports.Kind.RESERVATIONS,
+                        new Upload(ByteString.copyFrom(file), ""),
+                        choices.toOptions(previewOnly))
+                .get();
     }
 
     public Outcome propose(Actor actor, LibraryCommand command) {

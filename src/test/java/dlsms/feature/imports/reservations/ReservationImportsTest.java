@@ -211,7 +211,9 @@ class ReservationImportsTest extends ReservationImportFixture {
     @Test
     void peopleAreFoundByIdEmailOrCardAndOthersCountWithoutAName() {
         var people = ByteString.copyFromUtf8("student_id,name,email,card\nada,Ada,ada@uni.example,0077\n");
-        one.imports.importFile(call(STAFF), Imports.Kind.PEOPLE, new Upload(people, ""), Choices.IMPORT);
+        one.imports
+                .start(call(STAFF), Imports.Kind.PEOPLE, new Upload(people, ""), Choices.IMPORT)
+                .get();
         String titles = "student_id,email,card,name,number,start,end\n";
         List<String> who = List.of("ada,,,", "old,ADA@uni.example,,", ",,77,", "left,,,", ",,,Ada", ",,,");
         String table = titles

@@ -79,7 +79,9 @@ class ImportQueueTest {
     void importWaitsForItsTurnAndOutlivesItsCaller() {
         occupy(() -> false);
         var report = enqueue(
-                "term", () -> imports.importFile(call("term", gone::get), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT));
+                "term",
+                () -> imports.start(call("term", gone::get), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT)
+                        .get());
         gone.set(true);
         Permit other = permits.acquireUpload();
         other.addBytes(Limit.UPLOAD_BYTES.max());
@@ -103,7 +105,8 @@ class ImportQueueTest {
         gone.set(true);
 
         assertThat(failure(() -> Blocking.await(running))).isInstanceOf(Failure.Unavailable.class);
-        assertThat(imports.importFile(call(""), Imports.Kind.PEOPLE, PEOPLE, Choices.PREVIEW)
+        assertThat(imports.start(call(""), Imports.Kind.PEOPLE, PEOPLE, Choices.PREVIEW)
+                        .get()
                         .counts()
                         .added())
                 .isEqualTo(2);
@@ -114,7 +117,8 @@ class ImportQueueTest {
         var large = occupy(() -> false);
         var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
 
-        assertThat(imports.importFile(call(""), Imports.Kind.PEOPLE, person, Choices.IMPORT)
+        assertThat(imports.start(call(""), Imports.Kind.PEOPLE, person, Choices.IMPORT)
+                        .get()
                         .codes())
                 .hasSize(1);
         assertThat(large).isNotDone();
@@ -122,10 +126,11 @@ class ImportQueueTest {
 
     @Test
     void smallImportsDoNotDisplaceTheResultOfALargeOne() {
-        imports.importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT);
+        imports.start(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT).get();
         var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
         IntStream.range(0, 21)
-                .forEach(at -> imports.importFile(call("form" + at), Imports.Kind.PEOPLE, person, Choices.IMPORT));
+                .forEach(at -> imports.start(call("form" + at), Imports.Kind.PEOPLE, person, Choices.IMPORT)
+                        .get());
 
         assertThat(progress("term").step()).isEqualTo(Step.DONE);
         assertThat(failure(() -> progress("form0"))).isInstanceOf(Failure.ImportUnknown.class);
@@ -174,7 +179,9 @@ class ImportQueueTest {
 
         Imports elsewhere = one.imports; // has another queue
         List<ImportReport.AccountCode> first = elsewhere.codes(call(""), "term");
-        ImportReport rest = elsewhere.importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT);
+        ImportReport rest = elsewhere
+                .start(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT)
+                .get();
 
         assertThat(first).extracting(ImportReport.AccountCode::studentId).containsExactly("N1");
         assertThat(rest.codes())
@@ -187,7 +194,8 @@ class ImportQueueTest {
     void waitingImportStopsWhenItsCallersRoleIsWithdrawn() {
         Call byAlice = call("term").withActor(giveAlice(Role.STAFF));
         occupy(() -> false);
-        var report = UseCaseCalls.start(() -> imports.importFile(byAlice, Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT));
+        var report = UseCaseCalls.start(() -> imports.start(byAlice, Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT)
+                .get());
         awaitAdmitted(byAlice, "term");
 
         giveAlice(Role.STUDENT);
