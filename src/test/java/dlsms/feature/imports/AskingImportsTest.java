@@ -80,8 +80,13 @@ class AskingImportsTest {
         JsonObject report = take("users", list, BY_LETTERS + PREVIEW);
 
         assertThat(report.get("rows").toString()).contains("student_id: 70041, name: Example, Mira");
-        assertThat(take("users", list, PREVIEW).get("title_row_choices").toString())
-                .contains("70041, Example, Mira");
+    }
+
+    @Test
+    void questionAboutTheFirstRowPrefersSemicolonsToAsManyCommas() {
+        JsonObject report = take("users", "70041;Example, Mira\n70043;Test, Lea\n", PREVIEW);
+
+        assertThat(report.get("title_row_choices").toString()).contains("70041, Example, Mira");
     }
 
     @Test
@@ -156,7 +161,9 @@ class AskingImportsTest {
         String empty = "this cell is empty, but every row needs it";
         String reversed = "the last day must not be before the first day";
 
-        assertThat(problems("bookingRules", "rule,value,first_day,last_day\n,5,,\nminutes_max,5,2031-03-05,2031-03-01"))
+        assertThat(problems(
+                        "bookingRules",
+                        "rule,value,first_day,last_day\n,5,2031-03-01,2031-03-05\nminutes_max,5,2031-03-05,2031-03-01"))
                 .containsExactly(empty, reversed);
         assertThat(problems(
                         "loans",
