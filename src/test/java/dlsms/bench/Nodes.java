@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The DL-SMS nodes under measurement: five that this class starts, or an existing cluster. Not thread-safe. */
 final class Nodes implements SystemUnderTest {
@@ -61,20 +62,26 @@ final class Nodes implements SystemUnderTest {
      * @param options the options for each node
      */
     static Nodes start(Connections connections, List<String> options) {
-        return of(NAME, connections, RealCluster.start("bench", SIZE, options));
+        return of(NAME, connections, RealCluster.start("bench", SIZE, withRegistration(options)));
     }
 
     /** Starts nodes without options, under another name. */
     static Nodes startPlain(Connections connections) {
-        return of(NAME + " plain", connections, RealCluster.start("bench", SIZE, List.of()));
+        return of(NAME + " plain", connections, RealCluster.start("bench", SIZE, withRegistration(List.of())));
     }
 
     /** Starts five nodes of another commit, which is built on first use. */
     static Nodes start(Connections connections, List<String> options, PastVersion version) {
         var home = version.trainedHome();
-        var cluster = RealCluster.prepare("bench", SIZE, options);
+        var cluster = RealCluster.prepare("bench", SIZE, withRegistration(options));
         cluster.nodes().forEach(node -> cluster.switchVersion(node, home));
         return of(NAME + " " + version.commit().substring(0, 7), connections, cluster.startAll());
+    }
+
+    /** {@link BenchLibrary} registers its accounts. This option allows that in every release. */
+    private static List<String> withRegistration(List<String> options) {
+        return Stream.concat(Stream.of("--allow-unauthenticated"), options.stream())
+                .toList();
     }
 
     private static Nodes of(String name, Connections connections, RealCluster cluster) {
