@@ -37,17 +37,17 @@ final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServic
     @Override
     public void createReservation(
             CreateReservationRequest request, StreamObserver<CreateReservationResponse> observer) {
-        Replies.send(observer, context -> {
-            Reservation reservation = reservations.reserve(
-                    context.call(request.getRequestId()),
-                    context.user(request.getUserId()),
-                    new SeatId(request.getSeatId()),
-                    request.getStartTime(),
-                    request.getEndTime());
-            return CreateReservationResponse.newBuilder()
-                    .setReservation(OriginalProtos.reservation(reservation))
-                    .build();
-        });
+        Replies.sendAsync(
+                observer,
+                context -> reservations.reserve(
+                        context.call(request.getRequestId()),
+                        context.user(request.getUserId()),
+                        new SeatId(request.getSeatId()),
+                        request.getStartTime(),
+                        request.getEndTime()),
+                reservation -> CreateReservationResponse.newBuilder()
+                        .setReservation(OriginalProtos.reservation(reservation))
+                        .build());
     }
 
     @Override

@@ -40,7 +40,7 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
 
     @Override
     public void getSeats(GetSeatsRequest request, StreamObserver<GetSeatsResponse> observer) {
-        Replies.sendList(
+        Replies.sendListAsync(
                 observer,
                 context -> seats.find(context.read(), toFilter(request), request.getStartTime(), request.getEndTime()),
                 responseCache::get);
@@ -67,10 +67,10 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
     public void checkAvailability(
             CheckAvailabilityRequest request, StreamObserver<CheckAvailabilityResponse> observer) {
         var seat = new SeatId(request.getSeatId());
-        Replies.send(
+        Replies.sendAsync(
                 observer,
-                context -> toAvailabilityResponse(
-                        seats.availability(context.read(), seat, request.getStartTime(), request.getEndTime())));
+                context -> seats.availability(context.read(), seat, request.getStartTime(), request.getEndTime()),
+                SeatEndpoint::toAvailabilityResponse);
     }
 
     @Override

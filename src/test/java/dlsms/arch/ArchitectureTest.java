@@ -205,6 +205,8 @@ class ArchitectureTest {
     @Test
     void useCasesHaveNoFutures() {
         var sharedByCalls = List.of("SeatLists", "Seats", "SharedRead", "NoticeList", "MailSender", "HealthCheck");
+        // The original's CreateReservation, CheckAvailability and GetSeats; decisions.md has the measurements.
+        var tooCheapForAThread = List.of("Reservations", "Seats", "SeatLists");
         var outlivingTheCall = List.of("ImportQueue", "Bootstrap");
         var askingSeveralAtOnce = List.of("Doctor", "LiveCluster", "StateComparison", "PushSender");
         var awaitingOtherLayers = List.of("ClusterView", "SignInFlow");
@@ -214,7 +216,12 @@ class ArchitectureTest {
                         .filter(each -> calls(each)
                                 .anyMatch(call -> call.getTargetOwner().isEquivalentTo(CompletableFuture.class)))
                         .map(ArchitectureTest::outerName))
-                .hasSameElementsAs(Stream.of(sharedByCalls, outlivingTheCall, askingSeveralAtOnce, awaitingOtherLayers)
+                .hasSameElementsAs(Stream.of(
+                                sharedByCalls,
+                                tooCheapForAThread,
+                                outlivingTheCall,
+                                askingSeveralAtOnce,
+                                awaitingOtherLayers)
                         .flatMap(List::stream)
                         .toList());
     }

@@ -186,7 +186,7 @@ class UseCasesTest {
         var command = new LibraryCommand.AddSeat("Main Library", "Attic", true, true, true);
         var added = one.useCases.seats().add(by(STAFF), command);
         var filter = new Seats.Filter("", "Attic", Optional.empty(), Optional.empty(), false, List.of(), false);
-        var found = one.useCases.seats().find(by(ALICE), filter, "", "");
+        var found = Blocking.await(one.useCases.seats().find(by(ALICE), filter, "", ""));
 
         assertThat(added.status()).isEqualTo(Seats.Status.MAINTENANCE);
         assertThat(found).extracting(Seats.SeatView::seat).containsExactly(added.seat());
@@ -201,14 +201,14 @@ class UseCasesTest {
     private Reservation reserve(Call call, int from, int to) {
         Instant base = Times.parse("2026-01-01 00:00").orElseThrow();
         long minute = Duration.between(base, one.clock.now()).toMinutes();
-        return one.useCases
+        return Blocking.await(one.useCases
                 .reservations()
                 .reserve(
                         call,
                         call.actor().user(),
                         SEAT,
                         Times.format(base.plus(Duration.ofMinutes(minute + from))),
-                        Times.format(base.plus(Duration.ofMinutes(minute + to))));
+                        Times.format(base.plus(Duration.ofMinutes(minute + to)))));
     }
 
     private Seats.SeatView seat() {

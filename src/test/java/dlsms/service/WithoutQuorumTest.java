@@ -67,7 +67,8 @@ class WithoutQuorumTest {
             var stale = new Call(STAFF, "", Duration.ofSeconds(5), new Call.Freshness(true, 0));
             var filter = new Seats.Filter("", "", Optional.empty(), Optional.empty(), false, List.of(), false);
 
-            assertThat(one.useCases.seats().find(stale, filter, "", "")).isEmpty();
+            assertThat(Blocking.await(one.useCases.seats().find(stale, filter, "", "")))
+                    .isEmpty();
             assertThat(one.upkeep.cluster().status(CALL, true).leader()).isEmpty();
             assertThatThrownBy(() -> one.upkeep.cluster().transferLeadership(CALL, ""))
                     .isInstanceOf(FailureException.class);

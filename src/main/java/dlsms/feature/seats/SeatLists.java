@@ -57,7 +57,14 @@ final class SeatLists {
      * @param cluster the cluster's id; without it, the answer is not cached
      */
     private record StateCopy(
-            SeatQuery query, Timetable seats, long version, SeatViews views, Optional<String> cluster) {}
+            SeatQuery query, Timetable seats, long version, SeatViews views, Optional<String> cluster) {
+
+        Optional<CacheKey> key() {
+            return query.isCacheable()
+                    ? cluster.map(id -> new CacheKey(id, query.scope(), version, query.text()))
+                    : Optional.empty();
+        }
+    }
 
     SeatList query(Call call, SeatQuery query) {
         Cooldown cooldown = cooldowns.get(query);
@@ -65,6 +72,20 @@ final class SeatLists {
         return cooldown == null || !remaining.isPositive()
                 ? queryNow(call, query)
                 : cooldown.queryAfterCooldown(call.withTimeout(remaining), query);
+    }
+
+    /** Like {@link #query}, but needs no thread if the answer is in this node's cache. */
+    CompletableFuture<SeatList> queryAsync(Call call, SeatQuery query) {
+        if (cooldowns.containsKey(query)) {
+            return CompletableFuture.supplyAsync(() -> query(call, query), Blocking::start);
+        }
+        return gateway.readAsync(call, state -> copyState(state, query))
+                .thenCompose(stateCopy -> stateCopy
+                        .key()
+                        .flatMap(key -> cache.findLocal(key, stateCopy.views().now()))
+                        .map(cached -> CompletableFuture.completedFuture(cached.value()))
+                        .orElseGet(
+                                () -> CompletableFuture.supplyAsync(() -> answer(stateCopy, query), Blocking::start)));
     }
 
     /**
@@ -103,13 +124,14 @@ final class SeatLists {
     private record SharedList(SeatList list, long index) {}
 
     private SeatList queryNow(Call call, SeatQuery originalQuery) {
-        StateCopy stateCopy = gateway.read(call, state -> copyState(state, originalQuery));
-        SeatQuery query = stateCopy.query();
-        if (!query.isCacheable() || stateCopy.cluster().isEmpty()) {
-            return compute(stateCopy, originalQuery).value();
-        }
-        var key = new CacheKey(stateCopy.cluster().get(), query.scope(), stateCopy.version(), query.text());
-        return cache.get(key, stateCopy.views().now(), () -> compute(stateCopy, originalQuery))
+        return answer(gateway.read(call, state -> copyState(state, originalQuery)), originalQuery);
+    }
+
+    private SeatList answer(StateCopy stateCopy, SeatQuery originalQuery) {
+        return stateCopy
+                .key()
+                .map(key -> cache.get(key, stateCopy.views().now(), () -> compute(stateCopy, originalQuery)))
+                .orElseGet(() -> compute(stateCopy, originalQuery))
                 .value();
     }
 

@@ -88,7 +88,8 @@ public final class AnswerCache<T> implements AutoCloseable {
         }
     }
 
-    private Optional<CachedAnswer<T>> findLocal(CacheKey key, Instant now) {
+    /** Returns the answer if this process has it. Doesn't block. */
+    public Optional<CachedAnswer<T>> findLocal(CacheKey key, Instant now) {
         Optional<CachedAnswer<T>> cached = localCache.get(key, now);
         cached.ifPresent(found -> counters.localHits.increment());
         return cached;

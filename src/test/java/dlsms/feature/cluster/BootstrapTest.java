@@ -14,6 +14,7 @@ import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogReadRequest;
 import dlsms.feature.seats.Seats;
 import dlsms.integration.auth.FastPasswords;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.TestNode;
 import java.nio.file.Path;
@@ -187,7 +188,7 @@ class BootstrapTest {
 
     private static List<Seat> seats(TestNode one) {
         var all = new Seats.Filter("", "", Optional.empty(), Optional.empty(), false, List.of(), false);
-        return one.useCases.seats().find(CALL, all, "", "").stream()
+        return Blocking.await(one.useCases.seats().find(CALL, all, "", "")).stream()
                 .map(Seats.SeatView::seat)
                 .toList();
     }

@@ -8,6 +8,7 @@ import dlsms.integration.cache.AnswerCache;
 import dlsms.integration.cache.CacheSettings;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.servers.RealRedis;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.TestNode;
 import dlsms.service.UseCaseCalls;
@@ -125,7 +126,7 @@ public final class CacheBench implements Runnable {
         while (System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(seconds)) {
             free.acquireUninterruptibly();
             long sent = System.nanoTime();
-            UseCaseCalls.start(() -> node.useCases.seats().find(call(), filter, FROM, UNTIL))
+            UseCaseCalls.start(() -> Blocking.await(node.useCases.seats().find(call(), filter, FROM, UNTIL)))
                     .whenComplete((result, error) -> {
                         recorder.recordValue(System.nanoTime() - sent);
                         free.release();

@@ -14,6 +14,7 @@ import dlsms.integration.cache.AnswerCache;
 import dlsms.integration.cache.CacheSettings;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.servers.RealRedis;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.FailureException;
 import dlsms.service.TestNode;
@@ -132,14 +133,15 @@ class CachedSeatsTest {
         var filter =
                 new Seats.Filter("x".repeat(100_000), "", Optional.empty(), Optional.empty(), false, List.of(), false);
 
-        assertThat(one.useCases.seats().find(call(), filter, "", "")).isEmpty();
+        assertThat(Blocking.await(one.useCases.seats().find(call(), filter, "", "")))
+                .isEmpty();
         assertThat(one.cache().statistics().localBytes()).isEqualTo(before);
     }
 
     @Test
     void equivalentTimeFormatsShareOneCacheEntry() {
-        one.useCases.seats().find(call(), ALL, "2030-01-01 10:00", "2030-01-01T12:00:00Z");
-        one.useCases.seats().find(call(), ALL, "2030-01-01T11:00:00.000+01:00", "2030-01-01 12:00:00");
+        Blocking.await(one.useCases.seats().find(call(), ALL, "2030-01-01 10:00", "2030-01-01T12:00:00Z"));
+        Blocking.await(one.useCases.seats().find(call(), ALL, "2030-01-01T11:00:00.000+01:00", "2030-01-01 12:00:00"));
 
         assertThat(one.cache().statistics().localHits()).isEqualTo(1);
     }
@@ -152,8 +154,8 @@ class CachedSeatsTest {
             var waiting = Stream.iterate(1, hour -> hour + 1)
                     .limit(50)
                     .map(hour -> tomorrow.plus(Duration.ofHours(hour)))
-                    .map(end -> UseCaseCalls.start(
-                            () -> one.useCases.seats().find(call(), ALL, Times.format(tomorrow), Times.format(end))))
+                    .map(end -> UseCaseCalls.start(() -> Blocking.await(
+                            one.useCases.seats().find(call(), ALL, Times.format(tomorrow), Times.format(end)))))
                     .toList();
             Reservation made = reserve(SEAT, tomorrow).orElseThrow();
 
@@ -169,10 +171,8 @@ class CachedSeatsTest {
         String to = start.map(moment -> Times.format(moment.plus(Duration.ofHours(1))))
                 .orElse("");
         // The two queries run at slightly different times and may differ for that reason, so try three times.
-        assertThat(Stream.generate(() -> one.useCases
-                                .seats()
-                                .find(call(), filter, from, to)
-                                .equals(plain.find(call(), filter, from, to)))
+        assertThat(Stream.generate(() -> Blocking.await(one.useCases.seats().find(call(), filter, from, to))
+                                .equals(Blocking.await(plain.find(call(), filter, from, to))))
                         .limit(3))
                 .contains(true);
         assertThat(branches()).isEqualTo(plain.branches(call()));
@@ -196,16 +196,16 @@ class CachedSeatsTest {
     private Optional<Reservation> reserve(SeatId seat, Instant start) {
         String end = Times.format(start.plus(Duration.ofHours(1)));
         try {
-            return Optional.of(one.useCases
+            return Optional.of(Blocking.await(one.useCases
                     .reservations()
-                    .reserve(call(), new UserId(1 + seat.value() % 10), seat, Times.format(start), end));
+                    .reserve(call(), new UserId(1 + seat.value() % 10), seat, Times.format(start), end)));
         } catch (FailureException _) {
             return Optional.empty();
         }
     }
 
     private List<Seats.SeatView> find(Seats.Filter filter) {
-        return one.useCases.seats().find(call(), filter, "", "");
+        return Blocking.await(one.useCases.seats().find(call(), filter, "", ""));
     }
 
     private List<Seats.Branch> branches() {
