@@ -166,7 +166,6 @@ final class MessageKeys {
             case MEETING_SOON -> content.nextStep().kind() == NextStep.Kind.CHECK_IN;
             case EARLY_REMINDER, DRAW_WON -> content.possibleActions().contains(Action.GIVE_BACK);
             case ENDS_SOON -> content.possibleActions().contains(Action.STAY_LONGER);
-            case CANCELLED -> !content.recipient().details().isBlocked();
             default -> true;
         };
     }

@@ -59,7 +59,7 @@ class MessageTextTest {
     }
 
     @Test
-    void cancellationAsksForANewReservationOnlyIfTheStayNoLongerCounts() {
+    void cancellationSaysIfTheStayStillCounts() {
         for (String reason : List.of("", "Exam")) {
             var campus = new Campus();
             Reservation stay = Campus.accepted(campus.ann.sitsDown(Campus.DESK, campus.at("12:00")));
@@ -71,7 +71,7 @@ class MessageTextTest {
 
             assertThat(MessageText.of(SampleMessages.of(notice, "en", SampleMessages.PLACE))
                             .advice())
-                    .contains(reason.isEmpty() ? "still counts" : "make a new reservation");
+                    .contains(reason.isEmpty() ? "still counts" : "has cancelled it");
         }
     }
 
