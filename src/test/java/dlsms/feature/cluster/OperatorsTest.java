@@ -13,6 +13,7 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Times;
 import dlsms.core.model.value.UserId;
+import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.TestNode;
@@ -156,14 +157,14 @@ class OperatorsTest {
 
     private Reservation reserve(int fromMinute, int toMinute) {
         Instant now = one.gateway.now();
-        return one.useCases
+        return Blocking.await(one.useCases
                 .reservations()
                 .reserve(
                         by(ALICE),
                         ALICE.user(),
                         new SeatId(7),
                         Times.format(now.plus(Duration.ofMinutes(fromMinute))),
-                        Times.format(now.plus(Duration.ofMinutes(toMinute))));
+                        Times.format(now.plus(Duration.ofMinutes(toMinute)))));
     }
 
     private static Call by(Actor actor) {
