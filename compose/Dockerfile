@@ -1,6 +1,6 @@
 # The image of a node and the command-line tool. Build it with: docker build -f compose/Dockerfile -t dlsms:local .
 
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY pom.xml ./
 COPY proto proto

@@ -50,4 +50,5 @@ jobs:
             ~/micromamba/pkgs
           key: downloads-${{ hashFiles('**/pom.xml', 'src/test/pages/package-lock.json', 'bin/lib/*.sh') }}
           restore-keys: downloads-
+      - run: .github/install-maven
       - run: .ci/run

@@ -67,6 +67,7 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
+      - run: sudo .github/install-maven
       - run: bin/publish packages
         env:
           DEBEMAIL: ${{ vars.DEBEMAIL }}

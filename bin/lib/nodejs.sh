@@ -1,8 +1,7 @@
 # shellcheck shell=bash
 # The version of Node.js that the pages' script tests need.
 
-# ESLint 10 needs this one.
-nodejs_min=20.19.0
+nodejs_min=26
 
 has_nodejs() {
   local version

@@ -5,7 +5,7 @@ import globals from 'globals';
 /** CSS features that the oldest browsers in docs/reference/pages.md lack. Each is optional or has a fallback. */
 const optional = {
   allowAtRules: ['page'],
-  allowFunctions: ['color-mix'],
+  allowFunctions: ['color-mix', 'fit-content'], // those browsers have the latter for a grid's tracks, where we use it
   allowProperties: [
     'accent-color',
     'appearance',
@@ -24,6 +24,7 @@ const optional = {
   ],
   allowPropertyValues: { overflow: ['clip'], 'overflow-wrap': ['anywhere'] },
   allowSelectors: ['backdrop', 'dir', 'focus-visible', 'has'],
+  allowUnits: ['dvh'],
 };
 
 export default [
