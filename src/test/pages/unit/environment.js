@@ -3,10 +3,11 @@
  * a real browser. Load this file with `node --import`.
  */
 
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import { mock } from 'node:test';
+import { load, resolve } from './hooks.js';
 
-register('./hooks.js', import.meta.url);
+registerHooks({ load, resolve });
 
 /** As in a browser, the keys are the object's own properties. */
 class Storage {
