@@ -216,8 +216,16 @@ public final class SheetReader {
                 : readTable(bestCandidates.getFirst(), "", budget);
     }
 
-    /** Unless known titles decide, the comma loses a tie, because it also occurs in names: "70011;Example, Mira". */
-    private static List<RawRows> commaLast(List<RawRows> separators) {
+    /**
+     * Unless known titles decide, the comma comes last, because it also occurs in names: "70011;Example, Mira". Another
+     * separator that is in every row is the only candidate.
+     */
+    private static List<RawRows> commaLast(List<RawRows> separators) throws IOException {
+        for (RawRows rows : separators.subList(1, separators.size())) {
+            if (sortedWidths(rows).stream().findFirst().orElse(0) > 1) {
+                return List.of(rows);
+            }
+        }
         List<RawRows> reordered = new ArrayList<>(separators);
         Collections.rotate(reordered, -1);
         return reordered;
@@ -227,16 +235,21 @@ public final class SheetReader {
     private static RawRows findWidest(List<RawRows> separators) throws IOException {
         var byWidth = new TreeMap<Integer, RawRows>();
         for (RawRows rows : separators) {
-            List<RawRows.Row> top = new ArrayList<>();
-            readFirstRows(rows, top);
-            List<Integer> widths = top.stream()
-                    .map(row -> row.cells().size())
-                    .filter(width -> width > 0)
-                    .sorted()
-                    .toList();
+            List<Integer> widths = sortedWidths(rows);
             byWidth.putIfAbsent(widths.isEmpty() ? 0 : widths.get(widths.size() / 2), rows);
         }
         return byWidth.lastEntry().getValue();
+    }
+
+    /** Returns the numbers of cells in the first rows that aren't empty. */
+    private static List<Integer> sortedWidths(RawRows rows) throws IOException {
+        List<RawRows.Row> top = new ArrayList<>();
+        readFirstRows(rows, top);
+        return top.stream()
+                .map(row -> row.cells().size())
+                .filter(width -> width > 0)
+                .sorted()
+                .toList();
     }
 
     /** Reads the sheet with the most recognized columns. Fails if several sheets with data match equally well. */

@@ -75,11 +75,11 @@ class AskingImportsTest {
     @ParameterizedTest
     @ValueSource(strings = {";", "\t", "|"})
     void commasInNamesDoNotSeparateTheColumnsOfAListWithoutTitles(String separator) {
-        String list = "70041;Example, Mira\n70042;Sample, Jonas, Dr.\n70043;Test, Lea\n".replace(";", separator);
+        String list = "70041;Example, Mira, Jr.\n70042;Sample, Jonas, Dr.\n70043;Test, Lea\n".replace(";", separator);
 
         JsonObject report = take("users", list, BY_LETTERS + PREVIEW);
 
-        assertThat(report.get("rows").toString()).contains("student_id: 70041, name: Example, Mira");
+        assertThat(report.get("rows").toString()).contains("student_id: 70041, name: Example, Mira, Jr.");
     }
 
     @Test
