@@ -8,6 +8,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
@@ -187,7 +188,10 @@ final class PositionCheck {
                 || step.changes(WaitlistEntry.class).stream()
                         .flatMap(change -> change.before().stream())
                         .anyMatch(own -> own.user().equals(user)
-                                && own.offer().map(Offer::seat).equals(Optional.of(seat)));
+                                && own.offer()
+                                        .map(Offer::seat)
+                                        .or(() -> own.turn().map(WaitlistMark.Turn::seat))
+                                        .equals(Optional.of(seat)));
     }
 
     private void report(String what, WaitlistEntry entry) {
