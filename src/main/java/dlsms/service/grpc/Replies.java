@@ -33,8 +33,8 @@ public final class Replies {
     }
 
     /**
-     * Runs a use case and sends the resulting list. A long list is converted with {@link Blocking#startComputing}, and is
-     * compressed if the caller supports that.
+     * Runs a use case and sends the resulting list. A long list is converted with {@link Blocking#startComputing},
+     * and is compressed if the caller supports that.
      */
     public static <T, R> void sendList(
             StreamObserver<R> observer,
