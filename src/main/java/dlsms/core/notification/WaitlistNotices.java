@@ -61,7 +61,8 @@ final class WaitlistNotices {
     }
 
     private boolean isRemovedByOthers() {
-        return waiting.isQueued() && !entry.actor().user().equals(waiting.user());
+        return (waiting.isQueued() || waiting.hasOfferOrTurn())
+                && !entry.actor().user().equals(waiting.user());
     }
 
     /** An entry that an offer has used up has had its notice. */

@@ -100,7 +100,8 @@ final class OutdatedNotices {
                     .isPresent(); // it passes to whichever date still awaits an answer
         }
         if (!told.status().isOpen() || MessageContentLoader.isForFormerGuest(notice)) {
-            return notice.kind() == PersonalNotice.Kind.NO_SHOW_WITHDRAWN || !isRestored(notice.user(), told);
+            return notice.kind() == PersonalNotice.Kind.NO_SHOW_WITHDRAWN
+                    || !isRestored(notice.user(), told) && !isReservedAgain(notice, told);
         }
         return state.reservation(told.id())
                 .filter(current -> current.status().isOpen() && current.isExpecting(notice.user()))
@@ -113,6 +114,16 @@ final class OutdatedNotices {
         return ended.findLatestOfStay(state.reservationsOf(ended.user()))
                 .filter(latest -> latest.status().isOpen() && latest.isExpecting(user))
                 .isPresent();
+    }
+
+    /** The reader would take the cancellation for that of the new reservation. A no-show is told all the same. */
+    private boolean isReservedAgain(PersonalNotice notice, Reservation cancelled) {
+        return cancelled.status() == Reservation.Status.CANCELLED
+                && !notice.details().countsAsNoShow().orElse(false)
+                && state.reservationsOf(notice.user()).stream()
+                        .anyMatch(own -> own.status().isOpen()
+                                && own.seat().equals(cancelled.seat())
+                                && own.slot().equals(cancelled.slot()));
     }
 
     /** Returns whether the notice has news that the message about the new time doesn't repeat. */

@@ -68,12 +68,14 @@ record Replacements(List<QueuedMessage> added, List<QueuedMessage> replaced) {
             }
             List<QueuedMessage> carried = new ArrayList<>();
             boolean isToldByCarried = false;
+            QueuedMessage marked = message;
             for (QueuedMessage old : sameRoute) {
                 var news = new UnsentNews(old);
                 Optional<QueuedMessage> successor = hasWaited(old, message)
                         ? news.carryOver(message, message.id() + "-" + (carried.size() + 1))
                         : Optional.empty();
                 successor.ifPresent(carried::add);
+                marked = hasWaited(old, message) ? news.markCancellation(marked) : marked;
                 isToldByCarried |= successor.isPresent() && news.introducesStay();
                 if (successor.isPresent() || covers(message, old) || supersedes(message.notice(), old.notice())) {
                     remove(old);
@@ -81,7 +83,7 @@ record Replacements(List<QueuedMessage> added, List<QueuedMessage> replaced) {
             }
             carried.forEach(this::put);
             if (!isToldByCarried) {
-                put(message);
+                put(marked);
             }
         }
 

@@ -92,11 +92,25 @@ record UnsentNews(QueuedMessage waiting) {
         return Optional.of(new QueuedMessage(id, change.channel(), change.target(), carried, change.usefulUntil()));
     }
 
-    private boolean isCarriedBy(PersonalNotice later) {
-        boolean isByOthers = switch (later.kind()) {
+    /** Returns the later message, marked if it cancels a stay whose change the reader hasn't heard of. */
+    QueuedMessage markCancellation(QueuedMessage later) {
+        PersonalNotice notice = later.notice();
+        return isChangeByOthers(waiting.notice())
+                        && (notice.kind() == Kind.CANCELLED || notice.kind() == Kind.MEETING_CANCELLED)
+                        && notice.reservation().orElseThrow().stayId().equals(told().stayId())
+                ? later.withNotice(notice.withReplaced(Optional.of(told().id())))
+                : later;
+    }
+
+    private static boolean isChangeByOthers(PersonalNotice notice) {
+        return switch (notice.kind()) {
             case MOVED, CHANGED, MEETING_MOVED, MEETING_CHANGED -> true;
             default -> false;
         };
+    }
+
+    private boolean isCarriedBy(PersonalNotice later) {
+        boolean isByOthers = isChangeByOthers(later);
         return switch (waiting.notice().kind()) {
             case INVITED -> (isByOthers || later.kind() == Kind.NEXT_STEP_CHANGED) && awaitsAnswer(later);
             case RESERVED, DRAW_WON -> isByOthers;

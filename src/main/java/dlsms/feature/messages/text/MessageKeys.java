@@ -119,6 +119,11 @@ final class MessageKeys {
         if (notice.details().acceptsOffer() && notice.replaces().isPresent()) {
             return Optional.of("replaces-earlier");
         }
+        if (notice.replaces().isPresent()
+                && (notice.kind() == PersonalNotice.Kind.CANCELLED
+                        || notice.kind() == PersonalNotice.Kind.MEETING_CANCELLED)) {
+            return Optional.of("changed-before");
+        }
         return notice.details().countsAsNoShow().map(counts -> counts ? "no-show.counted" : "no-show.not-counted");
     }
 

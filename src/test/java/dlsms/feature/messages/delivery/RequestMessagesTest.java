@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatFeature;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
@@ -94,6 +95,20 @@ class RequestMessagesTest {
         campus.dana.cancels(taken);
 
         assertThat(mailbox.of(ann, Kind.WAIT_HAS_SEAT)).hasSize(1);
+    }
+
+    @Test
+    void studentWhomStaffRemoveDuringHerOfferIsTold() {
+        campus.sets("{hold_minutes: 30}");
+        Slot wanted = campus.from("10:00", "12:00");
+        Reservation taken = accepted(campus.ben.reserves(DESK, wanted));
+        ann.waitsFor(DESK, wanted);
+        campus.ben.cancels(taken);
+
+        campus.library.does(new LibraryCommand.LeaveWaitlist(
+                campus.library.state.waitlistOf(ann.id()).getFirst().id()));
+
+        assertThat(mailbox.of(ann, Kind.TAKEN_OFF_WAITLIST)).hasSize(1);
     }
 
     @Test

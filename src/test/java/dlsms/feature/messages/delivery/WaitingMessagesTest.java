@@ -84,6 +84,33 @@ class WaitingMessagesTest {
     }
 
     @Test
+    void cancellationIsNotToldOnceTheSameSeatAndTimeAreReservedAgain() {
+        Reservation stay = accepted(ann.reserves(DESK, afternoon));
+        mailbox.hold();
+
+        campus.library.does(new LibraryCommand.Cancel(stay.id()));
+        accepted(ann.reserves(DESK, afternoon));
+
+        assertThat(sentTo(ann)).containsExactly(Kind.OWN_RESERVED);
+    }
+
+    @Test
+    void cancellationAfterAnUnsentMoveSaysThatTheReaderMayKnowAnotherSeat() {
+        Reservation moved = accepted(ann.reserves(DESK, afternoon));
+        Reservation unmoved = accepted(ben.reserves(ANNEX_DESK, afternoon));
+        mailbox.hold();
+
+        campus.library.does(new LibraryCommand.Move(moved.id(), OTHER_DESK));
+        campus.library.does(
+                new LibraryCommand.Cancel(campus.open(ann).getFirst().id()));
+        campus.library.does(new LibraryCommand.Cancel(unmoved.id()));
+
+        assertThat(sentTo(ann)).containsExactly(Kind.CANCELLED);
+        assertThat(mailbox.text(ann, Kind.CANCELLED)).contains("you may know it with another seat");
+        assertThat(mailbox.text(ben, Kind.CANCELLED)).doesNotContain("another seat, day");
+    }
+
+    @Test
     void onlyTheSecondOfTwoMovesIsTold() {
         Reservation stay = accepted(ann.reserves(DESK, afternoon));
         mailbox.hold();
