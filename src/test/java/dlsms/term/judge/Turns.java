@@ -78,7 +78,10 @@ final class Turns {
         if (outageEnd.isAfter(told.time())) {
             end = later(
                     end,
-                    told.isRuled() ? outageEnd.plus(observations.state.policy().noShowGrace()) : outageEnd);
+                    told.isRuled()
+                            ? endByDay(
+                                    told, outageEnd, observations.state.policy().noShowGrace())
+                            : outageEnd);
         }
         return unsent.containsKey(told.entry().id()) ? later(end, lastPostponement(told)) : end;
     }
@@ -92,9 +95,12 @@ final class Turns {
         if (minutes.equals(Optional.of(0))) {
             return told.slot().end(); // the library passes no offer on
         }
-        Duration length = minutes.map(Duration::ofMinutes).orElse(DEFAULT_LENGTH);
-        Slot night = currentOrNextNight(observations.calendar(told.seat()), now);
-        Instant byClock = now.plus(length);
+        return endByDay(told, now, minutes.map(Duration::ofMinutes).orElse(DEFAULT_LENGTH));
+    }
+
+    private Instant endByDay(Notifications.Notification told, Instant from, Duration length) {
+        Slot night = currentOrNextNight(observations.calendar(told.seat()), from);
+        Instant byClock = from.plus(length);
         return byClock.isAfter(night.start())
                 ? later(byClock, Collections.min(List.of(night.end().plus(length), lastPostponement(told))))
                 : byClock;

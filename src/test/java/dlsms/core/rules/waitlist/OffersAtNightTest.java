@@ -11,6 +11,7 @@ import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the night doesn't use up offers. The first day is 2 March 2026. */
@@ -102,6 +103,35 @@ class OffersAtNightTest {
 
         assertThat(entryOf(campus.ben).offer()).isEmpty();
         assertThat(entryOf(campus.ben).isQueued()).isTrue();
+    }
+
+    @Test
+    void offerThatAnOutageInterruptsUntilTheNightLastsUntilTheMorning() {
+        campus.sets("{hold_minutes: 10}");
+        cancelledAt("20:00", "10:00");
+
+        campus.library.outage(Duration.ofHours(8));
+        campus.ticksUntil("2026-03-03 08:00");
+
+        assertThat(offerOf(campus.ben).until()).isEqualTo(campus.at("08:15"));
+    }
+
+    @Test
+    void guestsCanConfirmInTheMorningAfterAnOutageThatEndsAtNight() {
+        campus.sets("{people_min: 2, confirmations_min: 1, confirm_minutes: 60}");
+        campus.waitsUntil("20:00");
+        var room = accepted(campus.ann.reserves(Campus.ROOM, campus.from("2026-03-03 10:00", "12:00"), campus.ben));
+
+        campus.library.outage(Duration.ofHours(8));
+        campus.ticksUntil("2026-03-03 08:00");
+
+        assertThat(campus.library
+                        .state
+                        .reservation(room.id())
+                        .orElseThrow()
+                        .party()
+                        .confirmBy())
+                .contains(campus.at("08:15"));
     }
 
     @Test
