@@ -42,7 +42,7 @@ final class PinnedLevelSeven {
                 userWithAdoptedKey(),
                 userWithFormerGroup(),
                 quietWindowSeat(),
-                markedEntry(new WaitlistMark.Skipped(PinnedState.time(1), List.of(LATER), false)),
+                markedEntry(new WaitlistMark.Skipped(PinnedState.time(1), List.of(LATER), true)),
                 markedEntry(new WaitlistMark.Turn(PinnedState.time(1), new SeatId(1), LATER)),
                 markedEntry(new WaitlistMark.Expired()),
                 new Seat(new SeatId(70), "Main", "", false, false, false, "", SeatDetails.DEFAULT)
