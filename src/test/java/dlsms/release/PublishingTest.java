@@ -89,7 +89,7 @@ class PublishingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"v18.20.4, true", "v20.9.0, true", "v20.17.0, true", "v20.19.0, false", "v100.0.0, false"})
+    @CsvSource({"v18.20.4, true", "v25.9.0, true", "v26.0.0, false", "v100.0.0, false"})
     void scriptTestsNameTheMinimumNodeJs(String version, boolean isTooOld) throws IOException {
         write("path/node", "#!/bin/sh\necho " + version);
         assertThat(checkout.resolve("path/node").toFile().setExecutable(true)).isTrue();
@@ -100,7 +100,7 @@ class PublishingTest {
                         Map.of("PATH", checkout + "/path:" + System.getenv("PATH")))
                 .output();
 
-        assertThat(output.contains("need Node.js 20.19.0 or later, but found " + version))
+        assertThat(output.contains("need Node.js 26 or later, but found " + version))
                 .as(output)
                 .isEqualTo(isTooOld);
     }
