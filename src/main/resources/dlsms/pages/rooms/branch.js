@@ -105,7 +105,7 @@ function roomItem(row, date, dayText) {
     const [from, until] = [part.from, part.until].map((each) => formatClock(new Date(each)));
     const time = roomsText('free-time', { seat: room.label, day: dayText, from, until });
     return html`<a class="free" href=${roomLink(room.id, part.from, part.until)}
-      aria-label=${isRestricted ? `${time}. ${roomsText('restricted')}` : time}>${timesOf(part)}</a>`;
+      title=${isRestricted ? `${time}. ${roomsText('restricted')}` : time}>${timesOf(part)}</a>`;
   };
   return html`
     <li data-seat=${room.id}>

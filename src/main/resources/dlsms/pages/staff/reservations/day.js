@@ -223,7 +223,7 @@ function closedHours(area, day) {
 /** @param {Seat} seat @param {Reservation[]} reservations */
 const seatRow = (seat, reservations) => html`
   <li class="line" data-seat=${seat.id}>
-    <button class="seat-name" aria-label=${sayOfSeat('staff.book-seat', seat.id)}
+    <button class="seat-name" title=${sayOfSeat('staff.book-seat', seat.id)}
       @click=${() => openBookingForm({ seat: seat.id })}>${seatName(seat)} <small>${
         seat.people && seat.people > 1
           ? say('staff.people-at', { count: seat.people })
@@ -291,7 +291,7 @@ function block(each, others, seat) {
       data-reservation=${each.id} .reservation=${each}
       title="${userName(
         each,
-      )}, ${times}, ${stateText}" aria-label="${userName(each)}, ${seatText}, ${times}, ${stateText}"
+      )}, ${times}, ${stateText}" aria-label="${userName(each)}, ${stateText}, ${seatText}, ${times}"
       .style=${blockPosition(from, until)} @click=${() => openReservation(each)}><span>${mark}${userName(each)}${
         each.away ? ` · ${stateText}` : ''
       }</span></button>`;
