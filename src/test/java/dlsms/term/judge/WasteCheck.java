@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +57,9 @@ final class WasteCheck {
     /** The entries that have had an offer, and may have missed other time meanwhile. */
     private final Set<WaitlistId> offeredEntries = new HashSet<>();
 
+    /** When the rules last ended each entry's turn, which can be before the latest time that {@link Turns} allows. */
+    private final Map<WaitlistId, Instant> endedTurns = new TreeMap<>();
+
     private enum Occasion {
         RELEASE("a released seat"),
         END_OF_RESERVATION("a seat whose reservation is over"),
@@ -83,6 +87,9 @@ final class WasteCheck {
         List<Step.Change<WaitlistEntry>> entries = step.changes(WaitlistEntry.class);
         for (Step.Change<WaitlistEntry> change : entries) {
             waiting.remove(change.record().id());
+            if (change.cause() == Cause.TURN_ENDED) {
+                endedTurns.put(change.record().id(), step.time());
+            }
             change.record()
                     .offer()
                     .ifPresent(_ -> offeredEntries.add(change.record().id()));
@@ -202,18 +209,28 @@ final class WasteCheck {
             Instant next = observations.now().plus(Turns.DEFAULT_LENGTH);
             checkAt(end.isBefore(next) ? end : next, () -> checkEndOfTurn(told));
         } else {
-            check(new Vacancy(
-                    Occasion.END_OF_TURN,
-                    told.seat(),
-                    told.slot(),
-                    Optional.of(told.entry().user())));
+            // For an entry without a period that was made after the turn had ended, the seat was already free.
+            Instant freed = Optional.ofNullable(endedTurns.get(told.entry().id()))
+                    .filter(told.time()::isBefore)
+                    .orElse(Instant.MAX);
+            check(
+                    new Vacancy(
+                            Occasion.END_OF_TURN,
+                            told.seat(),
+                            told.slot(),
+                            Optional.of(told.entry().user())),
+                    entry -> entry.end().isPresent() || !entry.created().isAfter(freed));
         }
     }
 
     private void check(Vacancy vacancy) {
+        check(vacancy, _ -> true);
+    }
+
+    private void check(Vacancy vacancy, Predicate<WaitlistEntry> isConcerned) {
         if (vacancy.slot().end().isAfter(observations.now())) {
             waiting.values().removeIf(entry -> Waiting.isOver(entry, observations.now()));
-            waiting.values().forEach(entry -> check(entry, vacancy));
+            waiting.values().stream().filter(isConcerned).forEach(entry -> check(entry, vacancy));
         }
     }
 
