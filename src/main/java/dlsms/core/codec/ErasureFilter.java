@@ -71,7 +71,11 @@ public final class ErasureFilter {
             case UserRecord user when isErased.test(user.getId()) -> unlessEqual(user, withoutPersonalData(user));
             case ReservationRecord room
             when ReservationCodec.hasPersonalInput(room) && isErased.test(room.getUserId()) ->
-                room.toBuilder().clearRoomAnswer().clearRequestedFeatures().build();
+                room.toBuilder()
+                        .clearRoomAnswer()
+                        .clearRequestedFeatures()
+                        .clearPurpose()
+                        .build();
             case WaiterNotified notified
             when isErased.test(notified.getEntry().getUserId()) ->
                 unlessEqual(

@@ -71,6 +71,7 @@ public final class ReservationCodec {
         record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
         record.setExtensions(details.extensions()).setNoCheckIn(details.noCheckIn());
         record.setRoomAnswer(details.roomAnswer());
+        record.setPurpose(details.purpose()).setReservedByStaff(details.reservedByStaff());
         details.requestedFeatures().forEach(feature -> record.addRequestedFeatures(feature.storedName()));
         details.countedFrom().map(Micros::of).ifPresent(record::setCountedFrom);
         details.problem()
@@ -141,7 +142,9 @@ public final class ReservationCodec {
                 ValueCodec.optionalInstant(record.hasCountedFrom(), record.getCountedFrom()),
                 record.getRequestedFeaturesList().stream()
                         .map(ReservationCodec::decodeRequestedFeature)
-                        .toList());
+                        .toList(),
+                record.getPurpose(),
+                record.getReservedByStaff());
     }
 
     private static SeatFeature decodeRequestedFeature(String name) {
@@ -152,7 +155,9 @@ public final class ReservationCodec {
 
     /** The equivalent of {@link Reservation#hasPersonalInput} for an encoded reservation. */
     public static boolean hasPersonalInput(ReservationRecord record) {
-        return !record.getRoomAnswer().isEmpty() || record.getRequestedFeaturesCount() > 0;
+        return !record.getRoomAnswer().isEmpty()
+                || record.getRequestedFeaturesCount() > 0
+                || !record.getPurpose().isEmpty();
     }
 
     static ReservationStatus encode(Reservation.Status status) {

@@ -209,13 +209,19 @@ public record Reservation(
         return !details.uncounted() && details.source().isEmpty() && created.isBefore(moment);
     }
 
-    /** Returns whether there is a room answer or a requested feature. Both are erased with the user's account. */
+    /** Returns whether there is a room answer, a requested feature or a purpose. They are erased with the user's account. */
     public boolean hasPersonalInput() {
-        return !details.roomAnswer().isEmpty() || !details.requestedFeatures().isEmpty();
+        return !details.roomAnswer().isEmpty()
+                || !details.requestedFeatures().isEmpty()
+                || !details.purpose().isEmpty();
     }
 
     public Reservation withoutPersonalInput() {
-        return hasPersonalInput() ? with(details.withRoomAnswer("").withRequestedFeatures(List.of())) : this;
+        return hasPersonalInput()
+                ? with(details.withRoomAnswer("")
+                        .withRequestedFeatures(List.of())
+                        .withPurpose(""))
+                : this;
     }
 
     public Party party() {

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  *     this is set to the previous end, so that only the extension counts
  * @param requestedFeatures the {@link SeatFeature#COMFORTS} that the user asked for. Other features are left out,
  *     because asking for them can reveal something about the user's health
+ * @param purpose the reason that staff gave when they made the reservation, or an empty string
+ * @param reservedByStaff true if staff made the reservation for the user
  */
 public record ReservationDetails(
         Optional<Origin> origin,
@@ -47,7 +49,9 @@ public record ReservationDetails(
         Optional<SeatProblem> problem,
         String roomAnswer,
         Optional<Instant> countedFrom,
-        List<SeatFeature> requestedFeatures) {
+        List<SeatFeature> requestedFeatures,
+        String purpose,
+        boolean reservedByStaff) {
 
     /** The default details. Nearly all reservations share this instance. */
     public static final ReservationDetails DEFAULT = new ReservationDetails(
@@ -65,7 +69,9 @@ public record ReservationDetails(
             Optional.empty(),
             "",
             Optional.empty(),
-            List.of());
+            List.of(),
+            "",
+            false);
 
     public ReservationDetails {
         stay = Defaults.shared(stay, Stay.SINGLE_RESERVATION);
@@ -160,6 +166,14 @@ public record ReservationDetails(
         return copyWith(copy -> copy.requestedFeatures = value);
     }
 
+    public ReservationDetails withPurpose(String value) {
+        return copyWith(copy -> copy.purpose = value);
+    }
+
+    public ReservationDetails withReservedByStaff(boolean value) {
+        return copyWith(copy -> copy.reservedByStaff = value);
+    }
+
     /** Returns a copy that also has these requested features. */
     public ReservationDetails plusRequestedFeatures(List<SeatFeature> more) {
         return more.isEmpty()
@@ -186,7 +200,9 @@ public record ReservationDetails(
                 copy.problem,
                 copy.roomAnswer,
                 copy.countedFrom,
-                copy.requestedFeatures);
+                copy.requestedFeatures,
+                copy.purpose,
+                copy.reservedByStaff);
         return result.equals(this) ? this : result;
     }
 
@@ -210,6 +226,8 @@ public record ReservationDetails(
         String roomAnswer = roomAnswer();
         Optional<Instant> countedFrom = countedFrom();
         List<SeatFeature> requestedFeatures = requestedFeatures();
+        String purpose = purpose();
+        boolean reservedByStaff = reservedByStaff();
     }
 
     /** Adds this record to the hash. Unset fields are skipped. */
@@ -244,5 +262,11 @@ public record ReservationDetails(
             hash.add("room answer").add(roomAnswer);
         }
         requestedFeatures.forEach(feature -> hash.add("requested").add(feature.storedName()));
+        if (!purpose.isEmpty()) {
+            hash.add("purpose").add(purpose);
+        }
+        if (reservedByStaff) {
+            hash.add("reserved by staff");
+        }
     }
 }

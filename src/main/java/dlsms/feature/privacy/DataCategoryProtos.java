@@ -130,8 +130,9 @@ final class DataCategoryProtos {
                 "reservations",
                 "reservations: seat, times, a wish for a window or quiet,"
                         + " check-in and its proof, breaks, reports of an empty seat, guests and their"
-                        + " answers, who of them is in the room while it is in use, approval, outcome;"
-                        + " the answer to a room question, which an erasure deletes",
+                        + " answers, who of them is in the room while it is in use, approval, outcome,"
+                        + " whether staff made them; their purpose and the answer to a room question,"
+                        + " which an erasure deletes",
                 "to give out seats and rooms, and for reports",
                 "the person, guests, staff, other users",
                 reservationRetentionText(inventory.retention()));

@@ -50,7 +50,8 @@ public final class ReservationProtos {
         reservation
                 .details()
                 .origin()
-                .ifPresent(first -> message.setFirstId(first.id().value()));
+                .ifPresent(first ->
+                        message.setFirstId(first.id().value()).setFirstCreateTime(Convert.timestamp(first.created())));
         reservation.details().stay().start().map(Convert::timestamp).ifPresent(message::setStayStartTime);
         reservation
                 .details()
@@ -75,6 +76,8 @@ public final class ReservationProtos {
         message.setExtensions(reservation.details().extensions())
                 .setNoCheckIn(reservation.details().noCheckIn())
                 .setRoomAnswer(reservation.details().roomAnswer())
+                .setPurpose(reservation.details().purpose())
+                .setReservedByStaff(reservation.details().reservedByStaff())
                 .setAway(reservation.isAway())
                 .setUncounted(reservation.details().uncounted())
                 .setContinued(reservation.isContinued())
@@ -116,7 +119,7 @@ public final class ReservationProtos {
 
     /**
      * Converts a reservation for one of its guests. The result includes the host's name. It omits the host's student
-     * ID, the proof of presence, the host's room answer and requested features, and the other guests.
+     * ID, the proof of presence, the purpose, the host's room answer and requested features, and the other guests.
      */
     public static Reservation forGuest(Reservations.Detail detail, UserId guest) {
         Reservation.Builder message = of(detail).toBuilder()
@@ -124,6 +127,7 @@ public final class ReservationProtos {
                 .clearProof()
                 .clearRoomAnswer()
                 .clearRequestedFeatures()
+                .clearPurpose()
                 .setNextStep(of(detail.nextStep().seenBy(guest, detail.reservation())));
         message.getPartyBuilder().clearGuests();
         detail.reservation()

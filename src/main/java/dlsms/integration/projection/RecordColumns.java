@@ -183,6 +183,11 @@ final class RecordColumns {
                             .map(problem -> problem.kind().name())),
             RecordColumn.<Reservation>optionalTime(
                             "counted_from", reservation -> reservation.details().countedFrom())
+                    .auditedOnlyIfSet(),
+            new RecordColumn<Reservation>(
+                            "reserved_by_staff",
+                            reservation ->
+                                    reservation.details().reservedByStaff() ? Optional.of(true) : Optional.empty())
                     .auditedOnlyIfSet());
 
     static final List<RecordColumn<WaitlistEntry>> WAITLIST = List.of(

@@ -129,7 +129,8 @@ class ExportImportRoundTripTest {
                 new View(
                         CITY + "/reservations?over=true&" + period,
                         "reservations",
-                        "id first_id source_id uncounted no_check_in check_in_deadline next_step away extensions"))) {
+                        "id first_id source_id uncounted no_check_in check_in_deadline next_step away extensions"
+                                + " first_create_time purpose reserved_by_staff"))) {
             all.assertThat(differences(view.read(from.calls()), view.read(to.calls())))
                     .as(view.path())
                     .isEmpty();

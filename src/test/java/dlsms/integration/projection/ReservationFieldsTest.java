@@ -75,6 +75,8 @@ class ReservationFieldsTest {
                                     NOW, Optional.of(NOW.minusSeconds(1)), Optional.of(NOW.minusSeconds(2))))))),
             Map.entry("room_answer", ReservationDetails.DEFAULT.withRoomAnswer("Seminar")),
             Map.entry("requested_features", ReservationDetails.DEFAULT.withRequestedFeatures(SeatFeature.COMFORTS)),
+            Map.entry("purpose", ReservationDetails.DEFAULT.withPurpose("Statistics 101")),
+            Map.entry("reserved_by_staff", ReservationDetails.DEFAULT.withReservedByStaff(true)),
             Map.entry("extensions", ReservationDetails.DEFAULT.withExtensions(2)),
             Map.entry("no_check_in", ReservationDetails.DEFAULT.withNoCheckIn(true)),
             Map.entry("seat_problem", ReservationDetails.DEFAULT.with(new SeatProblem(SeatProblem.Kind.BROKEN, NOW))));

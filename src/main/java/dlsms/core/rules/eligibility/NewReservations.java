@@ -9,6 +9,7 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.Interruptions;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
@@ -53,7 +54,19 @@ public final class NewReservations {
                         .seat(id)
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(
                                 context.forSlot(request.slot()), seat, request.user(), request.slot())),
-                details.plusRequestedFeatures(requestedFeatures(context, id, request)));
+                withStaffInput(context, request, details)
+                        .plusRequestedFeatures(requestedFeatures(context, id, request)));
+    }
+
+    /** Records that staff reserve for the user, and why. A move takes both from the reservation that it replaces. */
+    private static ReservationDetails withStaffInput(
+            RuleContext context, SeatRequest request, ReservationDetails details) {
+        boolean startsStay = request.path() == BookingPath.RESERVE || request.path() == BookingPath.SIT_DOWN;
+        if (!startsStay || !context.actor().isStaff() || !context.has(Behaviour.RESERVATION_PURPOSE)) {
+            return details;
+        }
+        return details.withPurpose(context.actor().reason().strip())
+                .withReservedByStaff(!context.actor().user().equals(request.user()));
     }
 
     /** Returns the features of the request, and those of the waitlist entries whose offers it accepts. */

@@ -94,6 +94,8 @@ final class Relocations {
         return made.with(made.details()
                 .with(old.party().withPresentMembers(List.of()))
                 .withRoomAnswer(old.roomAnswer())
+                .withPurpose(old.purpose())
+                .withReservedByStaff(old.reservedByStaff())
                 .plusRequestedFeatures(old.requestedFeatures())
                 .withUncounted(old.uncounted())
                 .withCountedFrom(old.countedFrom()));

@@ -192,7 +192,12 @@ const seatLists = (data) => [
   listOf('reservations', data.reservations, (each) =>
     reservationRow(
       each,
-      joinParts(dataText(`status-${/** @type {'CONFIRMED'} */ (each.status)}`), each.room_answer, presence(data, each)),
+      joinParts(
+        dataText(`status-${/** @type {'CONFIRMED'} */ (each.status)}`),
+        each.purpose,
+        each.room_answer,
+        presence(data, each),
+      ),
     ),
   ),
   listOf('invitations', data.invitations, (each) =>

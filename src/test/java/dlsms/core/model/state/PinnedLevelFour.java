@@ -226,7 +226,9 @@ final class PinnedLevelFour {
                 Optional.of(new SeatProblem(SeatProblem.Kind.OCCUPIED, time(10))),
                 "Seminar",
                 some(11),
-                List.of());
+                List.of(),
+                "",
+                false);
         return new Reservation(
                 new ReservationId(10),
                 CARA,

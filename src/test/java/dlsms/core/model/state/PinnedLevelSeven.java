@@ -42,6 +42,10 @@ final class PinnedLevelSeven {
                 userWithAdoptedKey(),
                 userWithFormerGroup(),
                 quietWindowSeat(),
+                quietWindowSeat()
+                        .with(ReservationDetails.DEFAULT
+                                .withPurpose("Statistics 101")
+                                .withReservedByStaff(true)),
                 markedEntry(new WaitlistMark.Skipped(PinnedState.time(1), List.of(LATER), true)),
                 markedEntry(new WaitlistMark.Turn(PinnedState.time(1), new SeatId(1), LATER)),
                 markedEntry(new WaitlistMark.Expired()),

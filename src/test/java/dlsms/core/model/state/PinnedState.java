@@ -229,7 +229,9 @@ public final class PinnedState {
                 Optional.empty(),
                 "",
                 Optional.empty(),
-                List.of());
+                List.of(),
+                "",
+                false);
         return new Reservation(
                 new ReservationId(3),
                 ANN,

@@ -47,7 +47,7 @@ class ReserveTest {
                 library.now(),
                 Optional.empty(),
                 Optional.empty(),
-                ReservationDetails.DEFAULT);
+                ReservationDetails.DEFAULT.withReservedByStaff(true));
         assertThat(outcome).isEqualTo(new Outcome.Reserved(expected));
         assertThat(library.state.reservation(expected.id())).contains(expected);
     }
