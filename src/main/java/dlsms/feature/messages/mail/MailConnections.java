@@ -175,6 +175,10 @@ final class MailConnections implements AutoCloseable {
         }
     }
 
+    void closeAllIdle() {
+        closeIdleLongerThan(Duration.ZERO);
+    }
+
     private boolean closeIdleLongerThan(Duration age) {
         Deque<Connection> expiredConnections = new ArrayDeque<>();
         boolean hasMore;
@@ -202,7 +206,7 @@ final class MailConnections implements AutoCloseable {
         synchronized (this) {
             isClosed = true;
         }
-        closeIdleLongerThan(Duration.ZERO);
+        closeAllIdle();
     }
 
     private static Properties properties(MailSettings settings) {

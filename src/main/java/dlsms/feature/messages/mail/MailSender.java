@@ -199,10 +199,13 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private DeliveryResult sendNow(String kind, MessageText text, String target) {
         String id = kind + "-" + System.currentTimeMillis() + "-" + shortMailCount.incrementAndGet();
         // Don't send during an outage: retrying a wrong password would lock the account at the mail server.
-        return circuitBreaker
+        DeliveryResult result = circuitBreaker
                 .currentFailure()
                 .<DeliveryResult>map(each -> each)
                 .orElseGet(() -> startAndAwaitAttempt(id, target, () -> writer.writeShortMail(id, target, text)));
+        // Any node sends these, and the server's limit on connections applies to all nodes together.
+        connections.closeAllIdle();
+        return result;
     }
 
     /**

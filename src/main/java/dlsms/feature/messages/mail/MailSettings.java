@@ -39,7 +39,9 @@ public record MailSettings(
     /** Google allows ten connections, and Postfix fifty by default. */
     private static final int CONNECTIONS_MAX = 8;
 
-    private static final int MICROSOFT_CONNECTIONS_MAX = 3;
+    /** A mailbox allows three connections. One stays free for the codes that the other nodes send. */
+    private static final int MICROSOFT_CONNECTIONS_MAX = 2;
+
     private static final int MICROSOFT_MAILS_PER_MINUTE = 30;
 
     /** Matches the servers of Microsoft's mailboxes, but not those of its connectors, which have no such limit. */

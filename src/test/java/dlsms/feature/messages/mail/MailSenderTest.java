@@ -425,6 +425,15 @@ class MailSenderTest {
         }
     }
 
+    @Test
+    void emailOutsideTheQueueLeavesNoConnectionOpen() {
+        try (MailSender sender = sender()) {
+            assertThat(sender.sendTest("ann@uni.example")).isEqualTo(new Sent());
+
+            await().untilAsserted(() -> assertThat(server.commands()).contains("QUIT"));
+        }
+    }
+
     private static MessageContent closedDay(int number) {
         return SampleMessages.of(
                 SampleMessages.notice(dlsms.core.model.PersonalNotice.Kind.CANCELLED, number, "closed"),

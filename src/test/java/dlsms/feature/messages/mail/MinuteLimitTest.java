@@ -82,7 +82,7 @@ class MinuteLimitTest {
     }
 
     @Test
-    void microsoftMailboxWithAPasswordHasThreeConnectionsAndANewLeaderWaitsAMinute() {
+    void microsoftMailboxWithAPasswordLeavesOneOfThreeConnectionsFreeAndANewLeaderWaitsAMinute() {
         var nanos = new AtomicLong();
         var settings = new MailSettings(
                 MailSettings.Server.parse("smtp://seats@uni.example@smtp.office365.com:587"),
@@ -97,14 +97,14 @@ class MinuteLimitTest {
                 Optional.empty());
         // Nothing is sent, so the sender never connects.
         try (var sender = new MailSender(settings, Optional.empty(), nanos::get, Duration.ofSeconds(1))) {
-            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isEqualTo(3);
+            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isEqualTo(2);
 
             sender.takeOver();
 
             nanos.addAndGet(Duration.ofSeconds(59).toNanos());
             assertThat(sender.sendsAllowedNow(Duration.ZERO)).isZero();
             nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isEqualTo(3);
+            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isEqualTo(2);
         }
     }
 
