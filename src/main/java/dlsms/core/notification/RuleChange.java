@@ -7,7 +7,6 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
@@ -34,7 +33,7 @@ import java.util.TreeSet;
  * @param records the changes of booking rules and opening hours
  * @param formerGroups the previous group of each user whose group has changed
  * @param formerSeats the previous state of each seat that has another name or area
- * @param renamedPlaces the branches and areas that have another name
+ * @param formerPlaces the previous state of each branch and area that has another name in some language
  * @param endedBreaks reservations whose break would have outlasted them, but is ended by the entry
  * @param changedReservations those that the entry itself changes, which have their own notices
  */
@@ -44,7 +43,7 @@ public record RuleChange(
         List<LibraryEvent.Changed> records,
         SortedMap<UserId, String> formerGroups,
         SortedMap<SeatId, Seat> formerSeats,
-        List<Scope> renamedPlaces,
+        List<PlaceDetails> formerPlaces,
         List<Reservation> endedBreaks,
         SortedSet<ReservationId> changedReservations) {
 
@@ -63,7 +62,7 @@ public record RuleChange(
         return change.records.isEmpty()
                         && change.formerGroups.isEmpty()
                         && change.formerSeats.isEmpty()
-                        && change.renamedPlaces.isEmpty()
+                        && change.formerPlaces.isEmpty()
                         && change.endedBreaks.isEmpty()
                 ? Optional.empty()
                 : Optional.of(change);
@@ -83,7 +82,8 @@ public record RuleChange(
                 formerSeats.putIfAbsent(seat.id(), old);
             case PlaceDetails place
             when !place.scope().branch().isEmpty() && !names(changed.before()).equals(names(changed.after())) ->
-                renamedPlaces.add(place.scope());
+                formerPlaces.add(
+                        before instanceof PlaceDetails old ? old : PlaceDetails.empty(place.number(), place.scope()));
             case Reservation reservation -> {
                 changedReservations.add(reservation.id());
                 if (before instanceof Reservation old && isCutShort(old, reservation, actor)) {

@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -145,6 +146,24 @@ class EmailedEntriesTest {
                 .allSatisfy(calendar -> assertThat(calendar.entries())
                         .singleElement()
                         .matches(entry -> entry.title().contains("Annex")));
+    }
+
+    @Test
+    void translatedNameIsSentOnlyToThoseWhoReadThatLanguage() {
+        emailedMeeting();
+        campus.library.does(new LibraryCommand.ChangeUser(
+                ben.id(), UserChange.NONE.with(ProfileField.LANGUAGE, Optional.of("de"))));
+        campus.waitsUntil("08:01");
+        Scope area = Scope.of(campus.library.state.seat(ROOM).orElseThrow());
+        var names = new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
+                .with(new TreeMap<>(Map.of("de", "Lesesaal")));
+
+        campus.library.does(new LibraryCommand.ChangePlace(area, names));
+
+        assertThat(mailbox.of(ann, Kind.CALENDAR_UPDATE)).isEmpty();
+        assertThat(calendars.get(ben.id()).entries())
+                .singleElement()
+                .matches(entry -> entry.title().contains("Lesesaal"));
     }
 
     @Test

@@ -143,7 +143,8 @@ public final class Mailroom {
                                 change,
                                 ChangedSteps.keepAffected(
                                         state, change, ChangedSteps.candidates(state.timetable(), change))),
-                        RenamedSeats.notices(state.timetable(), change)))
+                        RenamedSeats.keepAffected(
+                                state, translations, change, RenamedSeats.candidates(state.timetable(), change))))
                 .flatMap(List::stream);
         return Stream.concat(
                 ofEvents.stream()
