@@ -125,7 +125,8 @@ public final class MessageCodec {
                         notice.getAcceptsOffer(),
                         notice.hasCountsAsNoShow() ? Optional.of(notice.getCountsAsNoShow()) : Optional.empty(),
                         notice.hasGuest() ? Optional.of(PartyCodec.decode(notice.getGuest())) : Optional.empty(),
-                        notice.getFormerPeople()));
+                        notice.getFormerPeople(),
+                        false));
     }
 
     private static <E extends Enum<E>> E parseEnum(Class<E> type, String name) {

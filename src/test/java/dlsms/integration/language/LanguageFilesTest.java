@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +31,26 @@ class LanguageFilesTest {
                                     .flatMap(text -> TranslationValidator.validate(tag, text).stream()))
                             .isEmpty();
                 });
+    }
+
+    @Test
+    void textForARoomHasThePlaceholdersOfTheTextForASeat() {
+        Map<String, LocalizedText> texts = Translations.english();
+
+        assertThat(texts.keySet())
+                .filteredOn(key -> key.endsWith("_room") && texts.containsKey(key.replace("_room", "")))
+                .isNotEmpty()
+                .allSatisfy(key -> assertThat(placeholders(texts.get(key)))
+                        .as(key)
+                        .isEqualTo(placeholders(texts.get(key.replace("_room", "")))));
+    }
+
+    private static Set<String> placeholders(LocalizedText text) {
+        return LocalizedText.PLACEHOLDER
+                .matcher(String.join(" ", text.forms().values()))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
     }
 
     @ParameterizedTest

@@ -109,7 +109,8 @@ final class MessageContentLoader {
         PersonalNotice notice = message.notice();
         boolean isDelayed = restarts.restartsDeadlines(message);
         if (notice.kind() != PersonalNotice.Kind.SEAT_FREE) {
-            PersonalNotice current = updates.withCurrentReservation(updates.forPerson(notice));
+            PersonalNotice current =
+                    updates.markIfReservedAgain(updates.withCurrentReservation(updates.forPerson(notice)));
             return isDelayed ? withRestartedDeadline(current) : current;
         }
         WaitlistEntry entry = OpenOffers.find(state, notice).orElseThrow();
@@ -201,7 +202,8 @@ final class MessageContentLoader {
                                 user, place -> state.places().detailsOf(place).displayName(language))
                         .withFeatureNames(id -> featureName(id, user)),
                 user.withPassword(""),
-                seat.map(each -> toSeatLocation(each, language, isAboutUsingSeat(notice, step))),
+                seat.map(each -> toSeatLocation(each, language, isAboutUsingSeat(notice, step)))
+                        .or(() -> branchLocation(message, scope, language)),
                 library,
                 linkFactory.create(user, notice, scope, actions),
                 loan,
@@ -265,6 +267,17 @@ final class MessageContentLoader {
                 state.places().detailsOf(new Scope(seat.branch(), "")).displayName(language),
                 seat.isRoom(),
                 withNote ? seat.note() : "");
+    }
+
+    /** A waitlist or draw entry for any seat has only a branch. A webhook's location always has a seat. */
+    private Optional<MessageContent.SeatLocation> branchLocation(QueuedMessage message, Scope place, String language) {
+        if (place.branch().isEmpty()
+                || message.notice().loan().isPresent()
+                || message.channel() == MessageChannel.WEBHOOK) {
+            return Optional.empty();
+        }
+        return Optional.of(new MessageContent.SeatLocation(
+                "", "", "", state.places().detailsOf(place).displayName(language)));
     }
 
     /** Returns a feature's name in the reader's language, or its id if the library has deleted it. */

@@ -65,6 +65,20 @@ final class NoticeUpdates {
                 .orElse(notice);
     }
 
+    /** Marks the end of a reservation that the reader could mistake for their new one of the same seat and time. */
+    PersonalNotice markIfReservedAgain(PersonalNotice notice) {
+        boolean isReservedAgain = notice.reservation()
+                .filter(ended -> !ended.status().isOpen())
+                .filter(ended -> state.reservationsOf(ended.user()).stream()
+                        .anyMatch(next -> next.status().isOpen()
+                                && next.isExpecting(notice.user())
+                                && !next.stayId().equals(ended.stayId())
+                                && next.seat().equals(ended.seat())
+                                && next.slot().overlaps(notice.period().orElse(ended.slot()))))
+                .isPresent();
+        return isReservedAgain ? notice.with(notice.details().asReservedAgain()) : notice;
+    }
+
     static List<String> featuresStillLost(LibraryState state, PersonalNotice change) {
         List<String> current = change.seat().flatMap(state::seat).orElseThrow().features();
         return Stream.of(change.reason().split(","))

@@ -100,8 +100,7 @@ final class OutdatedNotices {
                     .isPresent(); // it passes to whichever date still awaits an answer
         }
         if (!told.status().isOpen() || MessageContentLoader.isForFormerGuest(notice)) {
-            return notice.kind() == PersonalNotice.Kind.NO_SHOW_WITHDRAWN
-                    || !isRestored(notice.user(), told) && !isReservedAgain(notice, told);
+            return notice.kind() == PersonalNotice.Kind.NO_SHOW_WITHDRAWN || !isRestored(notice.user(), told);
         }
         return state.reservation(told.id())
                 .filter(current -> current.status().isOpen() && current.isExpecting(notice.user()))
@@ -116,21 +115,11 @@ final class OutdatedNotices {
                 .isPresent();
     }
 
-    /** The reader would take the cancellation for that of the new reservation. A no-show is told all the same. */
-    private boolean isReservedAgain(PersonalNotice notice, Reservation cancelled) {
-        return cancelled.status() == Reservation.Status.CANCELLED
-                && !notice.details().countsAsNoShow().orElse(false)
-                && state.reservationsOf(notice.user()).stream()
-                        .anyMatch(own -> own.status().isOpen()
-                                && own.seat().equals(cancelled.seat())
-                                && own.slot().equals(cancelled.slot()));
-    }
-
     /** Returns whether the notice has news that the message about the new time doesn't repeat. */
     private static boolean outlastsChangeOfTime(PersonalNotice notice) {
         return switch (notice.kind()) {
             case CHECK_IN_SOON, EARLY_REMINDER, ROOM_TOO_SMALL, ACCESSIBILITY_LOST, GUEST_DECLINED -> true;
-            case REPORTED_EMPTY, APPROVED, GUESTS_CONFIRMED, MEETING_CONFIRMED -> true;
+            case MOVED, REPORTED_EMPTY, APPROVED, GUESTS_CONFIRMED, MEETING_CONFIRMED -> true;
             default -> false;
         };
     }

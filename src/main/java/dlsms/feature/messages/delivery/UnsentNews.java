@@ -92,11 +92,14 @@ record UnsentNews(QueuedMessage waiting) {
         return Optional.of(new QueuedMessage(id, change.channel(), change.target(), carried, change.usefulUntil()));
     }
 
-    /** Returns the later message, marked if it cancels a stay whose change the reader hasn't heard of. */
+    /**
+     * Returns the later message. If it cancels a reservation whose change is still waiting to be sent, it gets a
+     * reference to that change, because the reader knows only the former seat and time.
+     */
     QueuedMessage markCancellation(QueuedMessage later) {
         PersonalNotice notice = later.notice();
         return isChangeByOthers(waiting.notice())
-                        && (notice.kind() == Kind.CANCELLED || notice.kind() == Kind.MEETING_CANCELLED)
+                        && notice.kind().isCancellationByOthers()
                         && notice.reservation().orElseThrow().stayId().equals(told().stayId())
                 ? later.withNotice(notice.withReplaced(Optional.of(told().id())))
                 : later;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * A message with all the data that its text needs, read from the state at the time of sending.
  *
  * @param id stays the same when the message is resent, so that receivers can deduplicate it
- * @param location empty if the notice is not about a seat
+ * @param location empty if the notice is about neither a seat nor a request for one
  * @param links the message's links; the first is shown as a button
  * @param loan present if the notice is about a loan or an application
  * @param roomAnswer the host's answer to the library's question about room reservations; empty except in emails to

@@ -23,6 +23,12 @@ final class MessageKeys {
                 && content.nextStep().kind() == NextStep.Kind.CONFIRM) {
             return List.of("MEETING_MOVED.subject"); // the kind's own subject is about checking in
         }
+        if (notice.details().isReservedAgain()) {
+            return List.of("reserved-again.subject");
+        }
+        if (isUnansweredUpdate(notice)) {
+            return List.of("INVITED.subject");
+        }
         if (isReleaseToldToGuest(notice)) {
             return List.of("NO_SHOW.subject");
         }
@@ -47,6 +53,12 @@ final class MessageKeys {
         return Stream.concat(
                         variant.stream().map(name -> kind + ".subject-" + name), Stream.of(name(notice) + ".subject"))
                 .toList();
+    }
+
+    /** A guest who hasn't answered may never have received the invitation, as when it was cancelled and restored. */
+    private static boolean isUnansweredUpdate(PersonalNotice notice) {
+        return notice.kind() == PersonalNotice.Kind.MEETING_MOVED
+                && notice.reservation().orElseThrow().party().awaitsAnswerOf(notice.user());
     }
 
     private static Optional<String> pendingVariant(PersonalNotice notice) {
@@ -96,6 +108,14 @@ final class MessageKeys {
 
     /** Returns the keys of the sentences that precede the next step. */
     static List<String> advice(MessageContent content) {
+        List<String> keys = new ArrayList<>(adviceForNews(content));
+        if (content.notice().details().isReservedAgain()) {
+            keys.add("reserved-again.advice");
+        }
+        return keys;
+    }
+
+    private static List<String> adviceForNews(MessageContent content) {
         if (content.notice().kind() == PersonalNotice.Kind.SEAT_FREE) {
             return adviceForOffer(content);
         }
@@ -119,10 +139,11 @@ final class MessageKeys {
         if (notice.details().acceptsOffer() && notice.replaces().isPresent()) {
             return Optional.of("replaces-earlier");
         }
-        if (notice.replaces().isPresent()
-                && (notice.kind() == PersonalNotice.Kind.CANCELLED
-                        || notice.kind() == PersonalNotice.Kind.MEETING_CANCELLED)) {
+        if (notice.kind().isCancellationByOthers() && notice.replaces().isPresent()) {
             return Optional.of("changed-before");
+        }
+        if (isUnansweredUpdate(notice)) {
+            return Optional.of("replaces-invitation");
         }
         return notice.details().countsAsNoShow().map(counts -> counts ? "no-show.counted" : "no-show.not-counted");
     }

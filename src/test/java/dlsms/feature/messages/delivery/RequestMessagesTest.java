@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
@@ -15,6 +16,7 @@ import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Checks the emails that say what has become of a request. The clock starts at 08:00. */
@@ -40,7 +42,25 @@ class RequestMessagesTest {
 
         campus.changes(ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 4));
 
-        assertThat(mailbox.text(ann, Kind.WAIT_SEAT_CHANGED)).contains("It now takes fewer people.");
+        assertThat(mailbox.text(ann, Kind.WAIT_SEAT_CHANGED))
+                .startsWith("Room " + ROOM.value() + ", which you are waiting for")
+                .contains("It now takes fewer people.");
+    }
+
+    @Test
+    void messageAboutARequestForAnySeatNamesItsLibrary() {
+        Seat desk = campus.library.state.seat(DESK).orElseThrow();
+        ann.does(new LibraryCommand.JoinWaitlist(
+                ann.id(),
+                Optional.empty(),
+                desk.branch(),
+                Optional.of(campus.at("14:00")),
+                Optional.of(campus.at("16:00"))));
+
+        campus.library.does(new LibraryCommand.LeaveWaitlist(
+                campus.library.state.waitlistOf(ann.id()).getFirst().id()));
+
+        assertThat(mailbox.text(ann, Kind.TAKEN_OFF_WAITLIST)).contains("\n" + desk.branch() + "\n");
     }
 
     @Test
@@ -52,7 +72,9 @@ class RequestMessagesTest {
         campus.changes(ROOM, SeatChanges.closed(campus.from("14:00", "16:00"), ""));
 
         assertThat(mailbox.text(ann, Kind.WAIT_SEAT_CLOSED)).contains("until further notice");
-        assertThat(mailbox.text(campus.ben, Kind.WAIT_SEAT_CLOSED)).contains("14:00 – 16:00");
+        assertThat(mailbox.text(campus.ben, Kind.WAIT_SEAT_CLOSED))
+                .startsWith("Closure of room " + ROOM.value())
+                .contains("14:00 – 16:00");
     }
 
     @Test

@@ -407,7 +407,8 @@ class SelfContainedMessagesTest {
                 true,
                 Optional.of(false),
                 Optional.of(Guest.invited(ben.id(), true).withAnswer(true)),
-                6);
+                6,
+                false);
         PersonalNotice notice = SampleMessages.notice(Kind.NO_SHOW, 1, "").with(details);
         var message = new QueuedMessage("1", MessageChannel.MAIL, "", notice, morning.end());
 

@@ -8,6 +8,7 @@ import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.Actor;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatDetails;
@@ -19,6 +20,8 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
+import dlsms.feature.messages.mail.CalendarApp;
+import dlsms.feature.messages.mail.CalendarUpdate;
 import dlsms.feature.messages.text.MessageContent;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,14 +87,67 @@ class WaitingMessagesTest {
     }
 
     @Test
-    void cancellationIsNotToldOnceTheSameSeatAndTimeAreReservedAgain() {
+    void cancellationRemovesItsCalendarEntryAndSaysThatANewReservationOfTheSeatIsValid() {
+        var calendar = new CalendarApp();
+        mailbox.setListener(email -> CalendarUpdate.allOf(email)
+                .forEach(update -> calendar.apply(update.toCalendarFile("seats@uni.example", "ann@uni.example"))));
         Reservation stay = accepted(ann.reserves(DESK, afternoon));
         mailbox.hold();
+        campus.waitsUntil("08:01");
 
         campus.library.does(new LibraryCommand.Cancel(stay.id()));
         accepted(ann.reserves(DESK, afternoon));
 
-        assertThat(sentTo(ann)).containsExactly(Kind.OWN_RESERVED);
+        assertThat(sentTo(ann)).containsExactlyInAnyOrder(Kind.CANCELLED, Kind.OWN_RESERVED);
+        assertThat(mailbox.text(ann, Kind.CANCELLED))
+                .startsWith("An earlier reservation for seat 1 no longer applies")
+                .contains("Your newer reservation there is still valid.");
+        assertThat(calendar.entries()).hasSize(1);
+    }
+
+    @Test
+    void releaseOfASeatThatIsReservedAgainStillSaysWhetherItCounted() {
+        campus.sets("{no_shows_max: 3}");
+        ann.reserves(DESK, campus.from("08:00", "12:00"));
+        mailbox.hold();
+        campus.waitsUntil("08:16");
+
+        accepted(ann.reserves(DESK, campus.from("09:00", "12:00")));
+
+        assertThat(sentTo(ann)).contains(Kind.NO_SHOW);
+        assertThat(mailbox.text(ann, Kind.NO_SHOW))
+                .contains("counts as a no-show", "Your newer reservation there is still valid.")
+                .doesNotContain("has been released");
+    }
+
+    @Test
+    void relocationKeepsItsReasonWhenTheEndChangesAfterwards() {
+        accepted(ann.reservesFor(2, ROOM, afternoon));
+        mailbox.hold();
+        campus.library.does(
+                Actor.SYSTEM.withReason("Water damage"),
+                new LibraryCommand.ChangeSeat(
+                        ROOM, SeatChange.builder().maintenance(true).build(), LibraryCommand.WhenReserved.MOVE));
+
+        accepted(campus.library.does(
+                new LibraryCommand.ChangeEnd(campus.open(ann).getFirst().id(), campus.at("17:00"))));
+
+        assertThat(sentTo(ann)).contains(Kind.MOVED);
+        assertThat(mailbox.text(ann, Kind.MOVED)).contains("Water damage", "14:00 – 17:00");
+    }
+
+    @Test
+    void invitationThatIsCancelledAndRestoredArrivesAsAnInvitation() {
+        mailbox.hold();
+        Reservation room = accepted(ann.reserves(ROOM, afternoon, ben));
+        ann.cancels(room);
+        assertThat(sentTo(ben)).isEmpty();
+
+        accepted(ann.undoes(room));
+
+        assertThat(sentTo(ben)).containsExactly(Kind.MEETING_MOVED);
+        assertThat(mailbox.text(ben, Kind.MEETING_MOVED)).startsWith("You are invited to room");
+        assertThat(mailbox.buttons(ben, Kind.MEETING_MOVED)).contains("Confirm", "Decline");
     }
 
     @Test
