@@ -35,16 +35,12 @@ public final class DeadlineRestarts {
         this.context = new RuleContext(state, Actor.SYSTEM, now);
     }
 
-    /** Returns the events that follow from the messages that the command records as sent or expired. */
+    /** Returns the events that follow from the delayed messages that the command removes or may replace. */
     List<LibraryEvent> after(MessagingCommand command) {
-        if (!(command instanceof MessagingCommand.SettleMessages settle)) {
-            return List.of();
-        }
-        // A confirmation expires with its stay, whose deadline for checking in can be later. That is not a no-show.
-        Stream<QueuedMessage> expired = queued(settle.dropped()).filter(message -> message.isExpiredAt(context.now()));
-        List<PersonalNotice> delayed = Stream.concat(queued(settle.sent()), expired)
+        List<PersonalNotice> delayed = affectedBy(command)
                 .filter(this::restartsDeadlines)
                 .map(QueuedMessage::notice)
+                .distinct()
                 .toList();
         Map<StateRecord, StateRecord> restarted = new LinkedHashMap<>();
         for (PersonalNotice notice : delayed) {
@@ -58,6 +54,27 @@ public final class DeadlineRestarts {
             }
         });
         return events;
+    }
+
+    private Stream<QueuedMessage> affectedBy(MessagingCommand command) {
+        if (command instanceof MessagingCommand.QueueMessages queue) {
+            return queue.messages().stream().map(QueuedMessage::notice).flatMap(this::queuedAboutSameStay);
+        }
+        if (!(command instanceof MessagingCommand.SettleMessages settle)) {
+            return Stream.empty();
+        }
+        // A confirmation expires with its stay, whose deadline for checking in can be later. That is not a no-show.
+        Stream<QueuedMessage> expired = queued(settle.dropped()).filter(message -> message.isExpiredAt(context.now()));
+        return Stream.concat(queued(settle.sent()), expired);
+    }
+
+    /** A new message can replace these. It isn't delayed itself, so it would not hold up the deadline as they did. */
+    private Stream<QueuedMessage> queuedAboutSameStay(PersonalNotice newer) {
+        return newer.reservation().filter(_ -> !newer.kind().isReminder()).stream()
+                .flatMap(stay -> context.state()
+                        .messages()
+                        .queuedFor(newer.user())
+                        .filter(older -> DelayedMessages.isAbout(older.notice(), stay)));
     }
 
     private Stream<QueuedMessage> queued(List<String> ids) {

@@ -304,6 +304,20 @@ class DelayedMessagesTest {
     }
 
     @Test
+    void emailThatReplacesALateOneGivesTheFullTimeToo() {
+        campus.sets("{away_minutes: 15, presence: 'desk'}");
+        Reservation stay = campus.library.reserved(1, 1, campus.from("08:00", "14:00"));
+        campus.library.does(new LibraryCommand.CheckIn(stay.id()));
+        campus.ticksUntil("09:00");
+        campus.library.does(new PresenceCommand.ReportEmpty(DESK, Optional.empty()));
+        campus.ticksUntil("09:29");
+
+        accepted(campus.library.does(new LibraryCommand.Move(stay.id(), Campus.OTHER_DESK)));
+
+        assertThat(mail.send(campus.ann.id(), Kind.MOVED)).contains("again by 09:44");
+    }
+
+    @Test
     void stuckPushNotificationHoldsUpNothingOnceTheEmailIsSent() {
         campus.sets("{hold_minutes: 10}");
         offerToBenThenCem("14:00");
