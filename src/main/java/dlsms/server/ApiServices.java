@@ -102,12 +102,7 @@ public record ApiServices(
                         new PublicRoomTimes(gateway),
                         channels),
                 new ReservationApi(
-                        gateway,
-                        useCases.reservations(),
-                        useCases.reservationList(),
-                        useCases.rooms(),
-                        useCases.calendars(),
-                        access.accounts()),
+                        gateway, useCases.reservations(), useCases.rooms(), useCases.calendars(), access.accounts()),
                 new RoomApi(useCases.rooms(), useCases.reservations(), access.accounts()),
                 new DailyDrawApi(new DailyDraws(gateway), useCases.rooms(), access.accounts()),
                 new LoanApi(useCases.loans(), access.accounts(), channels),

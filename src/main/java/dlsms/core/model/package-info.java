@@ -37,8 +37,9 @@
  *   <li>Notices and messages: {@link PersonalNotice}, {@link Announcement}, {@link QueuedMessage},
  *       {@link MessageProgress}, {@link MessagePreferences}, {@link MessageDefaults}, {@link PushSubscription},
  *       {@link Webhook}
- *   <li>History and retention: {@link HistoryQuery}, {@link ReservationFigures}, {@link DayTotals},
- *       {@link AvailabilityChange}, {@link SeatAvailability}, {@link NameRetention}, {@link NameRetentionEvent}
+ *   <li>History and retention: {@link HistoryQuery}, {@link ReservationSummary}, {@link ReservationFigures},
+ *       {@link DayTotals}, {@link AvailabilityChange}, {@link SeatAvailability}, {@link NameRetention},
+ *       {@link NameRetentionEvent}
  * </ul>
  */
 package dlsms.core.model;

@@ -5,6 +5,7 @@ import dlsms.core.model.DayTotals;
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.NameRetention;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.StoredHistory;
 import java.time.LocalDate;
@@ -64,6 +65,11 @@ public final class HistoryReader {
     /** See {@link StoredHistory#search}. */
     public boolean search(HistoryQuery query, Consumer<Reservation> consumer) {
         return storedHistory().search(query, consumer);
+    }
+
+    /** See {@link StoredHistory#summarize}. */
+    public boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer) {
+        return storedHistory().summarize(query, consumer);
     }
 
     /** See {@link StoredHistory#scrubbedErasureIndex}. */

@@ -2,138 +2,121 @@ package dlsms.core.storage;
 
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.ReservationId;
-import dlsms.core.model.value.SeatId;
-import dlsms.core.model.value.Slot;
-import java.time.Instant;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
- * Caches the time range of each block of past reservations and the seat of each reservation, so that a search skips
- * other days and other branches. A block is indexed when it is first read. Thread-safe.
+ * Caches the summaries of past reservations, in blocks of consecutive ids, so that a search needs no disk. The blocks
+ * are read a segment at a time, when a search first reaches them, and then follow the writes. Thread-safe.
  */
 final class HistoryBlockIndex {
-    private static final int IDS_PER_BLOCK = 1_000;
 
-    private final Map<Integer, Block> blocks = new ConcurrentHashMap<>();
+    /** The history is stored by user, so reading a segment costs a seek for each user. */
+    private static final int BLOCKS_PER_SEGMENT = 250;
 
-    /** Reads the past reservations whose ids are in an inclusive range and pass the filter. */
+    private final int idsPerSegment;
+    private final Map<Integer, Segment> segments = new ConcurrentHashMap<>();
+    private final Map<Integer, HistoryBlock> blocks = new ConcurrentHashMap<>();
+
+    /** Reads the past reservations whose ids are in an inclusive range. */
     interface Reader {
-        List<Reservation> read(ReservationId first, ReservationId last, Predicate<ReservationId> filter);
+        void read(ReservationId first, ReservationId last, Consumer<Reservation> consumer);
     }
 
-    /** Must be called before the reservation is written to the history. */
+    /** Exists from before its first read, so that no write during the read is missed. Searches hold its lock. */
+    private static final class Segment {
+        volatile boolean wasRead;
+    }
+
+    HistoryBlockIndex() {
+        this(BLOCKS_PER_SEGMENT);
+    }
+
+    HistoryBlockIndex(int blocksPerSegment) {
+        this.idsPerSegment = blocksPerSegment * HistoryBlock.IDS;
+    }
+
+    /** Must be called after the reservation is written to the history, by the writing thread. */
     void add(Reservation reservation) {
-        block(reservation.number() / IDS_PER_BLOCK).include(reservation);
+        if (segments.containsKey(reservation.number() / idsPerSegment)) {
+            blockOf(reservation).put(reservation);
+        }
     }
 
-    /** Makes the next search read the reservation's block again, to update its size. */
+    /** Must be called after the reservation is deleted, by the writing thread. */
     void remove(Reservation reservation) {
-        block(reservation.number() / IDS_PER_BLOCK).markUnread();
+        Segment segment = segments.get(reservation.number() / idsPerSegment);
+        if (segment != null) {
+            boolean wasRead = segment.wasRead;
+            HistoryBlock block = blockOf(reservation);
+            block.delete(reservation.id());
+            if (wasRead && block.size() == 0) {
+                blocks.remove(reservation.number() / HistoryBlock.IDS);
+            }
+        }
     }
 
-    /** See {@link StoredHistory#search}. */
-    boolean search(Reader reader, HistoryQuery query, Consumer<Reservation> consumer) {
-        int searched = 0;
-        for (int number = query.newestId() / IDS_PER_BLOCK; number >= 0; number--) {
-            Block block = block(number);
-            if (block.mayOverlap(query.period())) {
-                read(reader, number, query.seats()).stream()
-                        .filter(query::matches)
-                        .forEach(consumer);
+    /** See {@link StoredHistory#search}. The order is by id, which is roughly by time, and so cheap to sort. */
+    boolean search(Reader reader, HistoryQuery query, Consumer<ReservationSummary> consumer) {
+        Deque<HistoryBlock> searched = new ArrayDeque<>();
+        boolean isComplete = collectBlocks(reader, query, searched);
+        var seats = new BitSet();
+        query.seats().forEach(seat -> seats.set(seat.value()));
+        for (HistoryBlock block : searched) {
+            for (ReservationSummary summary : block.find(seats, query.period())) {
+                if (summary.id() <= query.newestId()) {
+                    consumer.accept(summary);
+                }
             }
-            if (block.wasNumberedBefore(query.earliestCreation())) {
-                return true;
-            }
-            searched += block.size();
-            if (searched >= query.searchedMax() && number > 0) {
-                return block.startsBefore(query.period().start());
+        }
+        return isComplete;
+    }
+
+    private boolean collectBlocks(Reader reader, HistoryQuery query, Deque<HistoryBlock> searched) {
+        int count = 0;
+        for (int number = query.newestId() / HistoryBlock.IDS; number >= 0; number--) {
+            Optional<HistoryBlock> found = readBlock(reader, number);
+            if (found.isPresent()) {
+                HistoryBlock block = found.get();
+                searched.addFirst(block);
+                if (block.wasNumberedBefore(query.earliestCreation())) {
+                    return true;
+                }
+                count += block.size();
+                if (count >= query.searchedMax() && number > 0) {
+                    return block.startsBefore(query.period().start());
+                }
             }
         }
         return true;
     }
 
-    private List<Reservation> read(Reader reader, int number, Set<SeatId> seats) {
-        Block block = block(number);
-        var first = new ReservationId(number * IDS_PER_BLOCK);
-        var last = new ReservationId((int) Math.min(Integer.MAX_VALUE, first.value() + IDS_PER_BLOCK - 1L));
-        if (block.wasRead()) {
-            return reader.read(first, last, id -> block.mayBeAt(id, seats));
-        }
-        List<Reservation> all = reader.read(first, last, _ -> true);
-        block.onRead(all);
-        return all;
-    }
-
-    private Block block(int number) {
-        return blocks.computeIfAbsent(number, _ -> new Block());
-    }
-
-    /** The range never shrinks, so a reservation that is written while the block is being read stays covered. */
-    private static final class Block {
-        private static final int[] NO_SEATS = {};
-
-        private Optional<Slot> range = Optional.empty();
-        private Instant firstNumberedAt = Instant.MAX;
-        private boolean wasRead;
-        private int size;
-        private int[] seatNumbers = NO_SEATS; // by position in the block; 0 if unknown
-
-        synchronized void include(Reservation reservation) {
-            range = Optional.of(range.orElse(reservation.slot()).union(reservation.slot()));
-            if (reservation.wasNumberedBefore(firstNumberedAt)) {
-                firstNumberedAt = reservation.created();
-            }
-            if (wasRead) {
-                if (seatNumbers.length == 0) {
-                    seatNumbers = new int[IDS_PER_BLOCK];
-                }
-                int position = reservation.number() % IDS_PER_BLOCK;
-                size += seatNumbers[position] == 0 ? 1 : 0;
-                seatNumbers[position] = reservation.seat().value();
+    /** Returns empty if the block has no past reservations. */
+    private Optional<HistoryBlock> readBlock(Reader reader, int number) {
+        int segmentNumber = number * HistoryBlock.IDS / idsPerSegment;
+        Segment segment = segments.computeIfAbsent(segmentNumber, _ -> new Segment());
+        synchronized (segment) {
+            if (!segment.wasRead) {
+                int first = segmentNumber * idsPerSegment;
+                int last = (int) Math.min(Integer.MAX_VALUE, first + (idsPerSegment - 1L));
+                reader.read(
+                        new ReservationId(first),
+                        new ReservationId(last),
+                        each -> blockOf(each).putIfUnknown(each));
+                segment.wasRead = true;
             }
         }
+        return Optional.ofNullable(blocks.get(number));
+    }
 
-        synchronized void onRead(List<Reservation> all) {
-            wasRead = true;
-            all.forEach(this::include);
-        }
-
-        synchronized void markUnread() {
-            wasRead = false;
-            size = 0;
-            seatNumbers = NO_SEATS;
-        }
-
-        synchronized boolean wasRead() {
-            return wasRead;
-        }
-
-        synchronized boolean mayOverlap(Slot period) {
-            return !wasRead || range.filter(period::overlaps).isPresent();
-        }
-
-        synchronized boolean mayBeAt(ReservationId id, Set<SeatId> seats) {
-            int seat = seatNumbers.length == 0 ? 0 : seatNumbers[id.value() % IDS_PER_BLOCK];
-            return seat == 0 || seats.contains(new SeatId(seat));
-        }
-
-        synchronized boolean startsBefore(Instant moment) {
-            return range.filter(slot -> slot.start().isBefore(moment)).isPresent();
-        }
-
-        synchronized boolean wasNumberedBefore(Instant moment) {
-            return firstNumberedAt.isBefore(moment);
-        }
-
-        synchronized int size() {
-            return size;
-        }
+    private HistoryBlock blockOf(Reservation reservation) {
+        return blocks.computeIfAbsent(reservation.number() / HistoryBlock.IDS, HistoryBlock::new);
     }
 }

@@ -17,6 +17,7 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Picture;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
@@ -32,11 +33,11 @@ import dlsms.wire.command.RequestRecord;
 import dlsms.wire.command.ReservationRecord;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** The state in RocksDB. Live records are loaded once at startup and written through. History is read on demand. */
 public final class LibraryStore implements LibraryRecords, StoredHistory {
@@ -54,6 +55,9 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     private final TrimmedFamily requests;
     private final HistoryScrubber scrubber;
     private volatile HistoryBlockIndex blockIndex = new HistoryBlockIndex();
+
+    /** What the batch that is being built changes in {@link #blockIndex}, once it is written. */
+    private final List<Runnable> indexUpdates = new ArrayList<>();
 
     /**
      * Creates a store on an open database. Reads only the start positions of the outbox and the remembered requests.
@@ -130,6 +134,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     @Override
     public void write(StateChange change) {
         RocksBatch batch = database.batch();
+        indexUpdates.clear();
         change.events().forEach(entry -> put(batch, entry));
         change.messages().forEach(event -> MessageRecords.put(batch, event));
         change.evictedReservations()
@@ -150,6 +155,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         outbox.write(batch, change.events(), change.applied().position().index());
         requests.trim(batch, change.requestsKeptFrom(), retentionCutoff);
         database.write(batch);
+        indexUpdates.forEach(Runnable::run);
     }
 
     // Writes the records that the events changed. This runs on every node for every reservation, so it reuses the
@@ -209,12 +215,12 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     }
 
     private void moveToHistory(RocksBatch batch, Reservation reservation, ReservationRecord encoded) {
-        blockIndex.add(reservation);
+        indexUpdates.add(() -> blockIndex.add(reservation));
         pastRecords.moveToHistory(batch, encoded);
     }
 
     private void delete(RocksBatch batch, Reservation reservation) {
-        blockIndex.remove(reservation);
+        indexUpdates.add(() -> blockIndex.remove(reservation));
         pastRecords.delete(batch, reservation);
     }
 
@@ -268,16 +274,21 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
 
     @Override
     public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
-        return pastBetween(first, last, _ -> true);
-    }
-
-    private List<Reservation> pastBetween(ReservationId first, ReservationId last, Predicate<ReservationId> filter) {
-        return database.readOrReportCorruption(() -> pastRecords.findBetween(first, last, filter));
+        return database.readOrReportCorruption(() -> pastRecords.findBetween(first, last));
     }
 
     @Override
     public boolean search(HistoryQuery query, Consumer<Reservation> consumer) {
-        return blockIndex.search(this::pastBetween, query, consumer);
+        return summarize(
+                query,
+                found -> pastRecords
+                        .find(new UserId(found.user()), new ReservationId(found.id()))
+                        .ifPresent(consumer));
+    }
+
+    @Override
+    public boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer) {
+        return database.readOrReportCorruption(() -> blockIndex.search(pastRecords::forEachBetween, query, consumer));
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 /**
  * Stores past reservations by user, so that a user's history can be read sequentially. An index entry maps the
@@ -29,6 +29,9 @@ final class PastRecords {
      * deleted.
      */
     static final byte PERSONAL_INPUT_INDEX_PREFIX = 'a';
+
+    /** A cursor is open only briefly, because reopening the database waits for it. */
+    private static final int CURSOR_STEPS_MAX = 1_000;
 
     private final RocksDatabase database;
 
@@ -60,6 +63,11 @@ final class PastRecords {
     Optional<Reservation> find(ReservationId id) {
         byte[] idKey = idKey(id);
         return database.get(ColumnFamily.PAST, idKey).flatMap(record -> find(idKey, record));
+    }
+
+    Optional<Reservation> find(UserId user, ReservationId id) {
+        byte[] userKey = userKey(user, id);
+        return database.get(ColumnFamily.PAST, userKey).map(record -> decode(userKey, record));
     }
 
     /** Returns the reservation that an id index entry points to. */
@@ -120,19 +128,49 @@ final class PastRecords {
     }
 
     /** Returns the reservations of all users in a range of ids, both bounds included. */
-    List<Reservation> findBetween(ReservationId first, ReservationId last, Predicate<ReservationId> filter) {
+    List<Reservation> findBetween(ReservationId first, ReservationId last) {
         var result = new ArrayList<Reservation>();
         byte[] lastKey = idKey(last);
         byte[] end = Arrays.copyOf(lastKey, lastKey.length + 1);
         try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
             for (cursor.seek(idKey(first)); cursor.isValid(); cursor.next()) {
-                byte[] idKey = cursor.key();
-                if (filter.test(idOf(idKey))) {
-                    find(idKey, cursor.value()).ifPresent(result::add);
-                }
+                find(cursor.key(), cursor.value()).ifPresent(result::add);
             }
         }
         return result;
+    }
+
+    /**
+     * Passes the reservations in a range of ids, both bounds included, to the consumer, ordered by user. For a large
+     * range this is several times faster than {@link #findBetween}, because it reads the files in their order.
+     */
+    void forEachBetween(ReservationId first, ReservationId last, Consumer<Reservation> consumer) {
+        Optional<byte[]> next = Optional.of(userKey(Reservation.ANONYMOUS_USER, first));
+        while (next.isPresent()) {
+            next = readSome(next.get(), first, last, consumer);
+        }
+    }
+
+    /** Returns the key at which to go on, or empty at the end. */
+    private Optional<byte[]> readSome(
+            byte[] from, ReservationId first, ReservationId last, Consumer<Reservation> consumer) {
+        byte[] end = {USER_KEY_PREFIX + 1};
+        try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end).seek(from)) {
+            for (int steps = 0; steps < CURSOR_STEPS_MAX && cursor.isValid(); steps++) {
+                byte[] key = cursor.key();
+                int user = ByteBuffer.wrap(key).getInt(1);
+                int id = ByteBuffer.wrap(key).getInt(1 + Integer.BYTES);
+                if (id < first.value()) {
+                    cursor.seek(userKey(new UserId(user), first));
+                } else if (id > last.value()) {
+                    cursor.seek(userKey(new UserId(user + 1), first));
+                } else {
+                    consumer.accept(decode(key, cursor.value()));
+                    cursor.next();
+                }
+            }
+            return cursor.isValid() ? Optional.of(cursor.key()) : Optional.empty();
+        }
     }
 
     static Reservation decode(byte[] key, byte[] record) {

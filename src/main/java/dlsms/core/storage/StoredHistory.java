@@ -3,6 +3,7 @@ package dlsms.core.storage;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.ReservationId;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,6 +22,9 @@ public interface StoredHistory {
      * @return false if the search reached its limit before it had gone back to the start of the period
      */
     boolean search(HistoryQuery query, Consumer<Reservation> consumer);
+
+    /** Like {@link #search}, but much faster, because it reads the disk only the first time. */
+    boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer);
 
     /** Returns the daily totals for a branch's areas from {@code first} to {@code last}, ordered by day. */
     List<DayTotals> totals(String branch, LocalDate first, LocalDate last);

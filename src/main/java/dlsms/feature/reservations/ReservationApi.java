@@ -34,6 +34,7 @@ import dlsms.wire.v1.GetReservationRequest;
 import dlsms.wire.v1.GetSeatActionsRequest;
 import dlsms.wire.v1.ListBranchReservationsRequest;
 import dlsms.wire.v1.ListBranchReservationsResponse;
+import dlsms.wire.v1.ListReservationTotalsResponse;
 import dlsms.wire.v1.ListReservationsRequest;
 import dlsms.wire.v1.ListReservationsResponse;
 import dlsms.wire.v1.ListSeatReservationsRequest;
@@ -56,9 +57,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Implements the gRPC service dlsms.v1.ReservationService. */
 public final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImplBase {
@@ -71,23 +70,18 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     private final Gateway gateway;
     private final Reservations reservations;
     private final BatchReservations batches;
-    private final ReservationList reservationList;
+    private final BranchReservations branchReservations;
     private final PersonalCalendars calendars;
     private final dlsms.feature.reservations.SeatActions actions;
     private final Accounts accounts;
     private final Rooms rooms;
 
     public ReservationApi(
-            Gateway gateway,
-            Reservations reservations,
-            ReservationList reservationList,
-            Rooms rooms,
-            PersonalCalendars calendars,
-            Accounts accounts) {
+            Gateway gateway, Reservations reservations, Rooms rooms, PersonalCalendars calendars, Accounts accounts) {
         this.gateway = gateway;
         this.reservations = reservations;
         this.batches = new BatchReservations(gateway);
-        this.reservationList = reservationList;
+        this.branchReservations = new BranchReservations(gateway);
         this.calendars = calendars;
         this.actions = new dlsms.feature.reservations.SeatActions(gateway);
         this.accounts = accounts;
@@ -219,7 +213,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(to, incoming -> {
             Instant now = gateway.now();
             Page page = Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX);
-            var filter = new Reservations.Filter(parseStatuses(request.getStatusesList()), request.getUpcomingOnly());
+            var filter = new Reservations.Filter(
+                    BranchReservationProtos.toStatuses(request.getStatusesList()), request.getUpcomingOnly());
             UserId user = accounts.resolve(incoming.read(), request.getUser());
             return toAgendaPage(page, reservations.agenda(incoming.read(), user, filter, now), now);
         });
@@ -243,16 +238,6 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     private static AgendaSortKey sortKey(Reservations.Detail detail, Instant now) {
         return AgendaSortKey.of(detail.reservation(), now);
-    }
-
-    private static Set<dlsms.core.model.Reservation.Status> parseStatuses(List<Reservation.Status> requested) {
-        if (requested.contains(Reservation.Status.UNRECOGNIZED)) {
-            throw Inputs.badValue("statuses", "statuses contains an unknown status");
-        }
-        return requested.stream()
-                .filter(status -> status.getNumber() > 0)
-                .map(status -> dlsms.core.model.Reservation.Status.valueOf(status.name()))
-                .collect(Collectors.toSet());
     }
 
     @Override
@@ -391,27 +376,41 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void listBranchReservations(
             ListBranchReservationsRequest request, StreamObserver<ListBranchReservationsResponse> to) {
-        Optional<SeatId> seat =
-                request.getSeatId() == 0 ? Optional.empty() : Optional.of(new SeatId(request.getSeatId()));
         Replies.send(to, incoming -> {
-            Page page =
-                    Page.of(request.getPageSize(), request.getPageToken(), BRANCH_PAGE_SIZE_MAX, BRANCH_PAGE_SIZE_MAX);
-            int after = page.afterNumber();
-            Slot period = Convert.toOrderedSlot(request.getStartTime(), request.getEndTime());
-            var query = new ReservationList.BranchQuery(
-                    request.getBranch(), seat, period, request.getOver(), after, page.size() + 1);
-            List<Reservations.Detail> found = reservationList.listForBranch(incoming.read(), query);
-            return Blocking.compute(() -> branchPage(page, found));
+            Page page = branchPage(request);
+            var listing = branchReservations.list(
+                    incoming.read(),
+                    filterOf(incoming, request),
+                    request.getOrderByStart(),
+                    BranchReservationProtos.toPosition(page),
+                    page.size());
+            return Blocking.compute(() -> BranchReservationProtos.ofReservations(listing));
         });
     }
 
-    private static ListBranchReservationsResponse branchPage(Page page, List<Reservations.Detail> found) {
-        return ListBranchReservationsResponse.newBuilder()
-                .addAllReservations(
-                        page.of(found).stream().map(ReservationProtos::of).toList())
-                .setNextPageToken(
-                        page.nextToken(found, each -> each.reservation().id()))
-                .build();
+    @Override
+    public void listReservationTotals(
+            ListBranchReservationsRequest request, StreamObserver<ListReservationTotalsResponse> to) {
+        Replies.send(to, incoming -> {
+            Page page = branchPage(request);
+            var listing = branchReservations.totals(
+                    incoming.read(),
+                    filterOf(incoming, request),
+                    BranchReservationProtos.toPosition(page),
+                    page.size());
+            return Blocking.compute(() -> BranchReservationProtos.ofTotals(listing));
+        });
+    }
+
+    private static Page branchPage(ListBranchReservationsRequest request) {
+        return Page.of(request.getPageSize(), request.getPageToken(), BRANCH_PAGE_SIZE_MAX, BRANCH_PAGE_SIZE_MAX);
+    }
+
+    private ReservationFilter filterOf(CallContext incoming, ListBranchReservationsRequest request) {
+        Optional<UserId> user = request.getUser().isEmpty()
+                ? Optional.empty()
+                : Optional.of(accounts.resolve(incoming.read(), request.getUser()));
+        return BranchReservationProtos.toFilter(request, user);
     }
 
     @Override

@@ -1,13 +1,10 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.ReservationId;
-import dlsms.core.model.value.SeatId;
-import dlsms.core.model.value.Slot;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -15,12 +12,10 @@ import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** Lists all users' reservations: live ones from the state, and past ones from the disk. Thread-safe. */
 public final class ReservationList {
@@ -49,55 +44,6 @@ public final class ReservationList {
         ListInput input = gateway.read(call, ListInput::of);
         List<Reservation> matches = Blocking.compute(() -> newest(input, statuses, offset + limit));
         return withDetails(call, matches, offset);
-    }
-
-    /**
-     * A query for a branch's reservations in a period, ordered by number.
-     *
-     * @param seat empty for all seats of the branch
-     * @param includesPast whether to include past reservations
-     * @param after only reservations with a higher number are returned
-     */
-    public record BranchQuery(
-            String branch, Optional<SeatId> seat, Slot period, boolean includesPast, int after, int max) {
-
-        /** Creates a query for all seats of the branch. */
-        public BranchQuery(String branch, Slot period, boolean includesPast, int after, int max) {
-            this(branch, Optional.empty(), period, includesPast, after, max);
-        }
-    }
-
-    /** Returns a branch's reservations in a period, for staff. */
-    public List<Reservations.Detail> listForBranch(Call call, BranchQuery query) {
-        BranchInput found = gateway.readBranch(
-                call, query.branch(), (state, branch) -> new BranchInput(branch, ListInput.of(state)));
-        List<Reservation> matches = Blocking.compute(() -> listForBranch(found.input(), found.branch(), query));
-        return withDetails(call, matches, 0);
-    }
-
-    private record BranchInput(String branch, ListInput input) {}
-
-    private List<Reservation> listForBranch(ListInput input, String branch, BranchQuery query) {
-        var matches = new TreeMap<ReservationId, Reservation>();
-        Consumer<Reservation> add = each -> {
-            if (each.number() > query.after()) {
-                matches.putIfAbsent(each.id(), each);
-            }
-        };
-        Set<SeatId> seats = new HashSet<>();
-        for (SeatSchedule schedule : input.seats().seats()) {
-            if (schedule.seat().branch().equals(branch)
-                    && query.seat().map(schedule.seat().id()::equals).orElse(true)) {
-                seats.add(schedule.seat().id());
-                schedule.reservationsDuring(query.period()).forEach(add);
-            }
-        }
-        if (query.includesPast()) {
-            HistoryQuery past = PastReservations.query(
-                    gateway.machine(), seats, query.period(), input.lastReservationId(), HISTORY_SEARCH_MAX);
-            gateway.machine().history().search(past, add);
-        }
-        return matches.values().stream().limit(query.max()).toList();
     }
 
     private static Optional<Failure> validateRange(int limit, int offset) {

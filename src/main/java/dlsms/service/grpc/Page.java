@@ -65,12 +65,13 @@ public record Page(String after, int size) {
      * @param keyOf returns the key by which the next page finds an element
      */
     public <T> String nextToken(List<T> remainingElements, Function<T, ?> keyOf) {
-        return remainingElements.size() > size
-                ? Base64.getUrlEncoder()
-                        .withoutPadding()
-                        .encodeToString(keyOf.apply(remainingElements.get(size - 1))
-                                .toString()
-                                .getBytes(StandardCharsets.UTF_8))
-                : "";
+        return remainingElements.size() > size ? tokenAfter(keyOf.apply(remainingElements.get(size - 1))) : "";
+    }
+
+    /** Returns the token of the page that starts after the element with this key. */
+    public static String tokenAfter(Object key) {
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(key.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -5,29 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HistoryBlockIndexTest {
-    private final HistoryBlockIndex index = new HistoryBlockIndex();
+    private final HistoryBlockIndex index = new HistoryBlockIndex(1);
     private final List<Integer> blocksRead = new ArrayList<>();
     private final List<Integer> deleted = new ArrayList<>();
-    private int reservationsRead;
+    private Runnable duringRead = () -> {};
 
     @Test
-    void laterSearchesReadOnlyTheBlocksOfTheirPeriod() {
-        assertThat(findAtTimeOf(1_999, 10_000)).containsExactly(reservation(1_999));
+    void laterSearchesDoNotReadTheDisk() {
+        assertThat(findAtTimeOf(1_999, 10_000)).containsExactly(summary(1_999));
         blocksRead.clear();
 
-        assertThat(findAtTimeOf(2_000, 10_000)).containsExactly(reservation(2_000));
-        assertThat(blocksRead).containsExactly(2_000);
+        assertThat(findAtTimeOf(2_000, 10_000)).containsExactly(summary(2_000));
+        assertThat(blocksRead).isEmpty();
     }
 
     @Test
@@ -43,20 +44,40 @@ class HistoryBlockIndexTest {
         deleted.add(4_500);
         index.remove(reservation(4_500));
 
-        assertThat(findAtTimeOf(2_999, 2_000)).containsExactly(reservation(2_999));
+        assertThat(findAtTimeOf(2_999, 2_000)).containsExactly(summary(2_999));
     }
 
     @Test
-    void laterSearchesReadOnlyTheReservationsOfTheirSeats() {
-        findAtTimeOf(2_000, 10_000);
-        reservationsRead = 0;
+    void searchSkipsOtherSeats() {
+        var query = new HistoryQuery(Set.of(new SeatId(999)), reservation(2_000).slot(), Instant.MIN, 4_999, 10_000);
+        List<ReservationSummary> found = new ArrayList<>();
 
-        index.search(
-                this::read,
-                new HistoryQuery(Set.of(new SeatId(999)), reservation(2_000).slot(), Instant.MIN, 4_999, 10_000),
-                _ -> {});
+        index.search(this::read, query, found::add);
 
-        assertThat(reservationsRead).isZero();
+        assertThat(found).isEmpty();
+    }
+
+    @Test
+    void writesDuringTheFirstReadWinOverWhatItReads() {
+        Reservation forgiven = reservation(4_500).with(Reservation.Status.CANCELLED);
+        duringRead = () -> {
+            index.add(forgiven);
+            index.remove(reservation(4_501));
+        };
+
+        assertThat(findAtTimeOf(4_500, 1)).containsExactly(ReservationSummary.of(forgiven));
+        assertThat(findAtTimeOf(4_501, 1)).isEmpty();
+    }
+
+    @Test
+    void blockWhoseReservationsWereAllDeletedTakesNewOnes() {
+        findAtTimeOf(4_500, 1);
+        IntStream.range(4_000, 5_000).forEach(number -> index.remove(reservation(number)));
+        assertThat(findAtTimeOf(4_500, 1)).isEmpty();
+
+        index.add(reservation(4_500));
+
+        assertThat(findAtTimeOf(4_500, 1)).containsExactly(summary(4_500));
     }
 
     @Test
@@ -75,8 +96,12 @@ class HistoryBlockIndexTest {
         assertThat(blocksRead).containsExactly(4_000);
     }
 
-    private List<Reservation> findAtTimeOf(int number, int searchedMax) {
-        List<Reservation> found = new ArrayList<>();
+    private static ReservationSummary summary(int number) {
+        return ReservationSummary.of(reservation(number));
+    }
+
+    private List<ReservationSummary> findAtTimeOf(int number, int searchedMax) {
+        List<ReservationSummary> found = new ArrayList<>();
         index.search(this::read, queryFor(number, searchedMax), found::add);
         return found;
     }
@@ -86,13 +111,12 @@ class HistoryBlockIndexTest {
         return new HistoryQuery(Set.of(wanted.seat()), wanted.slot(), Instant.MIN, 4_999, searchedMax);
     }
 
-    private List<Reservation> read(ReservationId first, ReservationId last, Predicate<ReservationId> filter) {
+    private void read(ReservationId first, ReservationId last, Consumer<Reservation> consumer) {
         blocksRead.add(first.value());
-        List<Reservation> found = IntStream.rangeClosed(first.value(), last.value())
-                .filter(number -> !deleted.contains(number) && filter.test(new ReservationId(number)))
+        duringRead.run();
+        IntStream.rangeClosed(first.value(), last.value())
+                .filter(number -> !deleted.contains(number))
                 .mapToObj(LibraryRecordsContract::reservation)
-                .toList();
-        reservationsRead += found.size();
-        return found;
+                .forEach(consumer);
     }
 }

@@ -12,6 +12,7 @@ import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Picture;
 import dlsms.core.model.PlaceRecord;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
@@ -214,6 +215,11 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     public boolean search(HistoryQuery query, Consumer<Reservation> consumer) {
         past.values().stream().filter(query::matches).forEach(consumer);
         return true;
+    }
+
+    @Override
+    public boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer) {
+        return search(query, each -> consumer.accept(ReservationSummary.of(each)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dlsms.core.model.ImportSource;
 import dlsms.core.model.Party;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
@@ -148,6 +149,12 @@ public final class LiveReservation {
                 toOptionalInstant(checkedInMicros),
                 toOptionalInstant(checkInDeadline),
                 allDetails());
+    }
+
+    ReservationSummary toSummary() {
+        int series = details.series().isPresent() ? details.series().get().value() : 0;
+        return new ReservationSummary(
+                id, user.value(), seat.value(), series, status(), details.stay().continued(), start, end);
     }
 
     private ReservationDetails allDetails() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -167,6 +168,17 @@ final class SeatReservations {
             next = higher(next.get().start);
         }
         return found;
+    }
+
+    /** Passes the reservations that overlap the interval to the consumer, ordered by start. */
+    void forEachOverlapping(long start, long end, Consumer<LiveReservation> consumer) {
+        for (int run = runIndexOf(start); run < runs.length && runStartMicros[run] < end; run++) {
+            for (LiveReservation live : runs[run].reservations()) {
+                if (live.overlaps(start, end)) {
+                    consumer.accept(live);
+                }
+            }
+        }
     }
 
     /** Returns the earliest time, from {@code micros} on, at which the seat is free for {@code length} microseconds. */

@@ -2,6 +2,7 @@ package dlsms.core.model.state;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatOccupancy;
 import dlsms.core.model.value.Micros;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -118,6 +120,12 @@ public final class SeatSchedule {
                 Micros.of(period.end()),
                 Integer.MAX_VALUE,
                 live -> filter.test(live.slot()));
+    }
+
+    /** Passes the summaries of the reservations that overlap the period to the consumer, ordered by start. */
+    public void summarize(Slot period, Consumer<ReservationSummary> consumer) {
+        reservations.forEachOverlapping(
+                Micros.of(period.start()), Micros.of(period.end()), live -> consumer.accept(live.toSummary()));
     }
 
     /** Returns the earliest time, from the slot's start on, at which the user could have the seat for its length. */

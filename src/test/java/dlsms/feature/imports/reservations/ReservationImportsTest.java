@@ -21,7 +21,8 @@ import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
 import dlsms.feature.reports.BranchReport;
 import dlsms.feature.reports.Reports;
-import dlsms.feature.reservations.ReservationList;
+import dlsms.feature.reservations.BranchReservations;
+import dlsms.feature.reservations.ReservationFilter;
 import dlsms.feature.reservations.ReservationProtos;
 import dlsms.integration.sheet.SheetWriter;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -159,9 +161,19 @@ class ReservationImportsTest extends ReservationImportFixture {
         var shorter = new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 90)));
         var trial = one.useCases.ruleTrials().run(call(STAFF), List.of(shorter), 0);
         assertThat(List.of(trial.reservations(), trial.refusedCount())).containsExactly(2, 1);
-        var then =
-                new ReservationList.BranchQuery(MAIN, Optional.empty(), new Slot(ago(4 * days), ago(0)), true, 0, 10);
-        assertThat(one.useCases.reservationList().listForBranch(call(STAFF), then))
+        var then = new ReservationFilter(
+                Optional.of(MAIN),
+                "",
+                Optional.empty(),
+                new Slot(ago(4 * days), ago(0)),
+                true,
+                Optional.empty(),
+                Set.of(),
+                Optional.empty(),
+                false);
+        assertThat(new BranchReservations(one.gateway)
+                        .list(call(STAFF), then, false, BranchReservations.Position.START, 10)
+                        .entries())
                 .hasSize(2);
     }
 
