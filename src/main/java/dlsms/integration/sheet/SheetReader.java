@@ -14,7 +14,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -209,46 +210,40 @@ public final class SheetReader {
     }
 
     private SheetFile readText(List<RawRows> separators, ReadBudget budget) throws IOException {
-        List<RawRows> candidates = mapping.hasTitles() ? separators : List.of(findWidest(commaLast(separators)));
+        List<RawRows> candidates = mapping.hasTitles()
+                ? separators
+                : List.of(rankSeparators(separators).getFirst());
         List<RawRows> bestCandidates = findBestCandidates(candidates);
         return bestCandidates.isEmpty()
-                ? missingHeaderError(commaLast(candidates))
+                ? missingHeaderError(mapping.hasTitles() ? rankSeparators(separators) : candidates)
                 : readTable(bestCandidates.getFirst(), "", budget);
     }
 
     /**
-     * Unless known titles decide, the comma comes last, because it also occurs in names: "70011;Example, Mira". Another
-     * separator that is in every row is the only candidate.
+     * Orders the separators for a file without known titles, by the number of cells in the median row. Commas also occur
+     * in names, as in "70011;Example, Mira". So the comma loses a tie, and if another separator is in every row, only
+     * that one is returned.
      */
-    private static List<RawRows> commaLast(List<RawRows> separators) throws IOException {
-        for (RawRows rows : separators.subList(1, separators.size())) {
-            if (sortedWidths(rows).stream().findFirst().orElse(0) > 1) {
+    private static List<RawRows> rankSeparators(List<RawRows> separators) throws IOException {
+        RawRows comma = separators.getFirst();
+        var medianWidths = new HashMap<RawRows, Integer>();
+        for (RawRows rows : separators) {
+            List<RawRows.Row> top = new ArrayList<>();
+            readFirstRows(rows, top);
+            int[] widths = top.stream()
+                    .mapToInt(row -> row.cells().size())
+                    .filter(width -> width > 0)
+                    .sorted()
+                    .toArray();
+            if (rows != comma && widths.length > 0 && widths[0] > 1) {
                 return List.of(rows);
             }
+            medianWidths.put(rows, widths.length == 0 ? 0 : widths[widths.length / 2]);
         }
-        List<RawRows> reordered = new ArrayList<>(separators);
-        Collections.rotate(reordered, -1);
-        return reordered;
-    }
-
-    /** Returns the first of the separators that split the median row into the most cells. */
-    private static RawRows findWidest(List<RawRows> separators) throws IOException {
-        var byWidth = new TreeMap<Integer, RawRows>();
-        for (RawRows rows : separators) {
-            List<Integer> widths = sortedWidths(rows);
-            byWidth.putIfAbsent(widths.isEmpty() ? 0 : widths.get(widths.size() / 2), rows);
-        }
-        return byWidth.lastEntry().getValue();
-    }
-
-    /** Returns the numbers of cells in the first rows that aren't empty. */
-    private static List<Integer> sortedWidths(RawRows rows) throws IOException {
-        List<RawRows.Row> top = new ArrayList<>();
-        readFirstRows(rows, top);
-        return top.stream()
-                .map(row -> row.cells().size())
-                .filter(width -> width > 0)
-                .sorted()
+        return separators.stream()
+                .sorted(Comparator.<RawRows, Integer>comparing(medianWidths::get)
+                        .reversed()
+                        .thenComparing(rows -> rows == comma))
                 .toList();
     }
 
