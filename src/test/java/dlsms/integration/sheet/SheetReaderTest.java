@@ -2,6 +2,8 @@ package dlsms.integration.sheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.integration.sheet.text.TextFile;
+import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
@@ -69,6 +72,32 @@ class SheetReaderTest {
         assertThat(why(file)).startsWith("line " + line + " is not valid text").contains("UTF-8", "--encoding");
         var table = (SheetFile.Table) READER.read(file, Optional.of(charset));
         assertThat(table.lines().getFirst().cell(NAME)).isEqualTo(name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"windows-1250", "ISO-8859-1", "KOI8-R", "GB18030", "UTF-16LE"})
+    void utf8IsNotReadInAnotherEncoding(String encoding) {
+        var refusal = (SheetFile.Unreadable) READER.read(bytes(PLAIN), Optional.of(Charset.forName(encoding)));
+        assertThat(refusal.message()).contains("the file is valid UTF-8", encoding);
+    }
+
+    @Test
+    void asciiIsReadInTheNamedEncoding() {
+        var table = (SheetFile.Table) READER.read(bytes("id\n7\n"), Optional.of(Charset.forName("windows-1250")));
+        assertThat(table.lines().getFirst().cell(ID)).isEqualTo("7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"png", "jpeg", "gif", "bmp", "tiff"})
+    void pictureIsRefusedAsNotTextInAnyEncoding(String format) throws IOException {
+        var file = new ByteArrayOutputStream();
+        assertThat(ImageIO.write(new BufferedImage(40, 30, BufferedImage.TYPE_INT_RGB), format, file))
+                .isTrue();
+        for (String encoding : List.of("", "windows-1252", "UTF-16LE")) {
+            var refusal = (SheetFile.Unreadable) READER.read(file.toByteArray(), TextFile.charsetNamed(encoding));
+            assertThat(refusal.message()).startsWith("this is not a text file");
+            assertThat(refusal.needsEncoding()).isFalse();
+        }
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,22 +30,25 @@ public record TextFile(byte[] bytes, int start, Charset charset) {
 
     private static final int CHUNK_CHARS = 8_192;
 
-    /** The file is not valid text in its encoding. The message is for the user. */
+    /** How a PDF file begins. Unlike other documents and pictures, it may have no NUL. */
+    private static final byte[] PDF_SIGNATURE = "%PDF-".getBytes(StandardCharsets.US_ASCII);
+
+    private static final String NOT_TEXT_MESSAGE = "this is not a text file, but a PDF, a picture or other binary data,"
+            + " which can't be imported: use the spreadsheet or calendar file itself";
+
+    /** The file can't be read as text in its encoding. The message is for the user. */
     public static final class UndecodableException extends IOException {
 
         private static final long serialVersionUID = 1;
 
         private final boolean needsEncoding;
 
-        private UndecodableException(int line, Charset charset, boolean needsEncoding) {
-            super("line " + line + " is not valid text in the encoding " + charset.name()
-                    + (needsEncoding
-                            ? ": save the file in UTF-8, or name its encoding, as in --encoding windows-1250"
-                            : ": the file is damaged, so save it once more"));
+        private UndecodableException(String message, boolean needsEncoding) {
+            super(message);
             this.needsEncoding = needsEncoding;
         }
 
-        /** Returns whether naming another encoding can help. It can't if the file has a byte order mark. */
+        /** Returns whether naming another encoding can help. It can't with a byte order mark, or a binary file. */
         public boolean needsEncoding() {
             return needsEncoding;
         }
@@ -61,11 +66,49 @@ public record TextFile(byte[] bytes, int start, Charset charset) {
     /** Returns the file with its encoding, after checking all of its bytes. */
     public static TextFile of(byte[] file, Optional<Charset> named) throws UndecodableException {
         TextFile text = byByteOrderMark(file).orElse(new TextFile(file, 0, named.orElse(StandardCharsets.UTF_8)));
+        boolean isMarked = text.start > 0;
+        if (Arrays.equals(Arrays.copyOf(file, PDF_SIGNATURE.length), PDF_SIGNATURE) || !isMarked && isBinary(file)) {
+            throw new UndecodableException(NOT_TEXT_MESSAGE, false);
+        }
+        if (!isMarked && !text.charset.equals(StandardCharsets.UTF_8) && isUtf8BeyondAscii(file)) {
+            throw new UndecodableException(
+                    "the file is valid UTF-8, which " + text.charset.name()
+                            + " would garble: name no encoding. If the letters are then wrong, save the file in UTF-8",
+                    true);
+        }
         OptionalInt invalidLine = text.findInvalidLine();
         if (invalidLine.isPresent()) {
-            throw new UndecodableException(invalidLine.getAsInt(), text.charset, text.start == 0);
+            throw new UndecodableException(
+                    "line " + invalidLine.getAsInt() + " is not valid text in the encoding " + text.charset.name()
+                            + (isMarked
+                                    ? ": the file is damaged, so save it once more"
+                                    : ": save the file in UTF-8, or name its encoding, as in --encoding windows-1250"),
+                    !isMarked);
         }
         return text;
+    }
+
+    /** Returns whether the file is text in no encoding. Only in UTF-16 can text have a zero byte. */
+    private static boolean isBinary(byte[] file) {
+        return hasByte(file, each -> each == 0)
+                && !isValid(file, StandardCharsets.UTF_16LE)
+                && !isValid(file, StandardCharsets.UTF_16BE);
+    }
+
+    /**
+     * Legacy encodings accept almost any bytes, so they would garble such a file without an error. It is not simply read
+     * as UTF-8, because a few Chinese names in GB18030 can be valid UTF-8 by chance.
+     */
+    private static boolean isUtf8BeyondAscii(byte[] file) {
+        return hasByte(file, each -> each < 0) && isValid(file, StandardCharsets.UTF_8);
+    }
+
+    private static boolean hasByte(byte[] file, IntPredicate condition) {
+        return IntStream.range(0, file.length).anyMatch(index -> condition.test(file[index]));
+    }
+
+    private static boolean isValid(byte[] file, Charset charset) {
+        return new TextFile(file, 0, charset).findInvalidLine().isEmpty();
     }
 
     /** Returns the file with the encoding of its byte order mark, or empty if it has none. */
