@@ -46,6 +46,7 @@
       <plugin>
         <groupId>org.openapitools</groupId>
         <artifactId>openapi-generator-maven-plugin</artifactId>
+        <!-- The plugin of 7.28.0 can't be resolved. -->
         <version>7.27.0</version>
         <executions>
           <execution>
