@@ -299,14 +299,14 @@ final class TableFiles {
                     .collect(Collectors.joining(
                             ", ", "Columns: ", ". To map the file, use --column, --set and --word.")));
             output.printNote("Names: " + String.join(", ", report.getKnownColumnsList()) + ".");
-            if (report.getTitleRowInDoubt()) {
-                output.printNote(
-                        "If row " + report.getTitleRow() + " has the titles, add --title-row " + report.getTitleRow()
-                                + ". If no row has, add --no-title-row, and map the columns as A, B, C.");
-            } else if (report.getTitleRow() > 0 && report.getTitleRowChoicesCount() > 1) {
+            if (!report.getTitleRowInDoubt() && report.getTitleRow() > 0 && report.getTitleRowChoicesCount() > 1) {
                 output.printNote(
                         "The titles are from row " + report.getTitleRow() + ". To choose another, use --title-row.");
             }
+        }
+        if (report.getTitleRowInDoubt()) {
+            output.printNote("If row " + report.getTitleRow() + " has the titles, add --title-row "
+                    + report.getTitleRow() + ". If no row has, add --no-title-row, and map the columns as A, B, C.");
         }
         if (!report.getDone() && report.getProposedColumnsCount() > 0) {
             output.printNote(report.getProposedColumnsList().stream()

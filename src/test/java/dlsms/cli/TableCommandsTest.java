@@ -37,6 +37,20 @@ class TableCommandsTest {
             assertThat(node.type("user", "import", file, "--codes", codes, "--title-row", "3")
                             .text())
                     .contains("The titles are from row 3", "--title-row");
+
+            Files.writeString(Path.of(file), "mira,Blocked\njonas,Active");
+            assertThat(node.type(
+                                    "user",
+                                    "import",
+                                    file,
+                                    "--codes",
+                                    codes,
+                                    "--column",
+                                    "mira=student_id",
+                                    "--column",
+                                    "Blocked=status")
+                            .text())
+                    .contains("1 new", "--no-title-row");
         }
     }
 

@@ -82,10 +82,19 @@ final class TitleRowFinder {
         return (position < LETTERS ? "" : letters(position / LETTERS - 1)) + (char) ('A' + position % LETTERS);
     }
 
-    /** Returns whether the detected row may be an entry: it has no known title, or the user has mapped a value. */
+    /**
+     * Returns whether the detected row may be an entry. Values such as "Blocked" or "Desk" are also titles, so a single
+     * known title proves nothing. A row is beyond doubt if no cell resembles one below it, and it names either a column
+     * in every cell, or the key column and another one. The user's mapping is no evidence, because it can name values.
+     */
     boolean isInDoubt(RawRows.Row titles, Mapping mapping) {
+        HeaderRow known = parser.apply(titles.cells(), Mapping.NONE);
+        int knownCount = known.columns().size();
+        boolean isRecognized = knownCount == countFilled(titles) || known.hasKey() && knownCount > 1;
         return isDetected(titles, mapping)
-                && (parser.apply(titles.cells(), Mapping.NONE).columns().isEmpty() || hasMappedValue(titles, mapping));
+                && (!isRecognized
+                        || IntStream.range(0, titles.cells().size())
+                                .anyMatch(position -> resemblesCellBelow(titles, position)));
     }
 
     /** Returns whether the user has mapped a title of the detected row that resembles a cell below it. */
@@ -94,11 +103,16 @@ final class TitleRowFinder {
                 parser.apply(titles.cells(), Mapping.NONE).columns().keySet();
         return isDetected(titles, mapping)
                 && parser.apply(titles.cells(), mapping).columns().keySet().stream()
-                        .filter(position -> !known.contains(position))
-                        .anyMatch(position -> rows.stream()
-                                .filter(row -> row.number() > titles.number()
-                                        && !row.cells().equals(titles.cells()))
-                                .anyMatch(row -> shapeOf(row.cell(position)).equals(shapeOf(titles.cell(position)))));
+                        .anyMatch(position -> !known.contains(position) && resemblesCellBelow(titles, position));
+    }
+
+    private boolean resemblesCellBelow(RawRows.Row titles, int position) {
+        String shape = shapeOf(titles.cell(position));
+        return !shape.isEmpty()
+                && rows.stream()
+                        .filter(row ->
+                                row.number() > titles.number() && !row.cells().equals(titles.cells()))
+                        .anyMatch(row -> shapeOf(row.cell(position)).equals(shape));
     }
 
     private static boolean isDetected(RawRows.Row titles, Mapping mapping) {

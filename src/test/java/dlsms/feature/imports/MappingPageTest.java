@@ -9,6 +9,7 @@ import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,20 @@ class MappingPageTest {
 
         browser.find("#table").upload(Files.writeString(folder.resolve("other.csv"), "Neptun,Teljes név\nN1,Anna\n"));
         browser.await("dialog .title-question", "Neptun");
+    }
+
+    @Test
+    void pdfGetsItsCauseAndAListOfUsernamesTheQuestionAboutItsFirstRow(@TempDir Path folder) throws IOException {
+        browser.open(node.uri("/staff#people"));
+        browser.pressText("Import");
+        browser.find("#table")
+                .upload(Files.writeString(
+                        folder.resolve("list.pdf"), "%PDF-1.4\n%âãÏÓ\n", StandardCharsets.ISO_8859_1));
+        browser.await("dialog .alert", "not a text file");
+        browser.awaitNo("[name=encoding]");
+
+        browser.find("#table").upload(Files.writeString(folder.resolve("list.csv"), "mira,Blocked\njonas,Active\n"));
+        browser.await("dialog .title-question", "mira, Blocked");
     }
 
     @Test
