@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an import asks about an unclear file, and speaks the language of the pages. */
@@ -70,6 +71,35 @@ class AskingImportsTest {
                 .isEqualTo(2);
         assertThat(take("users", list, mapping + ",'title_row':1").get("added").getAsInt())
                 .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            users | mira  | mira,Mira Example,Blocked/jonas,Jonas Sample,Active/lea,Lea Test,Active
+            users | mira  | mira,Blocked,Mail/jonas,Active,Post/lea,Active,Post
+            users | jonas | mira,Active/jonas,Blocked/lea,Left
+            users |       | id,Ida Doe/jonas,Jonas Sample
+            seats |       | Library,Room,Desk,Quiet/Library,Hall,Sofa,Loud
+            seats |       | Library,Room,1,Desk/Annex,Hall,2,Sofa
+            """)
+    void entryWithWordsThatAreAlsoTitlesIsAskedAbout(String kind, String mappedId, String lines) {
+        JsonObject report = take(kind, lines.replace('/', '\n'), (mappedId == null ? "" : idIs(mappedId)) + PREVIEW);
+
+        assertThat(report.get("title_row_in_doubt").getAsBoolean()).isTrue();
+        assertThat(report.get("format").getAsString()).contains("as titles");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            users | ID/mira/jonas
+            users | Username,Name,Faculty,Term,Address 1/mira,Mira,Law,3,5 Elm St
+            users | ID,,Name/mira,,Mira/ID,,Name/jonas,,Jonas
+            seats | Area,Seat/Hall,1
+            """)
+    void clearTitlesAreNotAskedAbout(String kind, String lines) {
+        JsonObject report = take(kind, lines.replace('/', '\n'), PREVIEW);
+
+        assertThat(report.get("title_row_in_doubt").getAsBoolean()).isFalse();
     }
 
     @ParameterizedTest
@@ -127,6 +157,15 @@ class AskingImportsTest {
                         .get("email")
                         .getAsString())
                 .containsExactly("mira@uni.example", "lea@home.example", "kim@uni.example");
+    }
+
+    @Test
+    void previewNamesTheGroupsThatNobodyHasYetBeginningWithTheSmallest() {
+        take("users", "id,group\nG1,Master\n", "");
+
+        JsonObject report = take("users", "id,group\nG2,master\nG3,Guest\nG4,Guest\nG5,Master.\nG6,n/a\n", PREVIEW);
+
+        assertThat(report.get("format").getAsString()).endsWith("groups that nobody has yet: 'Master.', 'Guest'");
     }
 
     @Test

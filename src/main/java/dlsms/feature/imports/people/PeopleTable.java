@@ -38,8 +38,10 @@ import dlsms.integration.sheet.SheetReader;
 import dlsms.integration.sheet.text.ErrorValues;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -166,9 +168,32 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                         + "' has people's names, match it to the name. Otherwise, delete that column");
     }
 
-    /** In a list without a column for email, an ID that is an address becomes the address of an account without one. */
     @Override
     public SheetFile.Table prepare(SheetFile.Table file, List<User> existing) {
+        return addNewGroupRemark(withIdsAsEmail(file, existing), existing);
+    }
+
+    /** Names the groups that nobody has yet. The smallest come first, because they are most likely typing errors. */
+    private static SheetFile.Table addNewGroupRemark(SheetFile.Table file, List<User> existing) {
+        Map<String, Long> sizes = linesWithValue(file.lines(), GROUP)
+                .collect(Collectors.groupingBy(line -> line.cell(GROUP), TreeMap::new, Collectors.counting()));
+        Set<String> existingKeys = existing.stream()
+                .map(user -> TypedText.comparisonKey(user.details().group()))
+                .collect(Collectors.toSet());
+        List<String> newGroups = sizes.keySet().stream()
+                .filter(group ->
+                        !PeopleColumns.repair(ProfileField.GROUP, group).isEmpty()
+                                && !existingKeys.contains(TypedText.comparisonKey(group)))
+                .sorted(Comparator.comparing(sizes::get))
+                .map(group -> "'" + ImportReport.abbreviate(group) + "'")
+                .toList();
+        return newGroups.isEmpty()
+                ? file
+                : file.withRemark("groups that nobody has yet: " + SheetFile.formatList(newGroups));
+    }
+
+    /** In a list without a column for email, an ID that is an address becomes the address of an account without one. */
+    private static SheetFile.Table withIdsAsEmail(SheetFile.Table file, List<User> existing) {
         if (file.columns().contains(PeopleColumns.EMAIL.name())
                 || file.lines().stream().noneMatch(line -> isAddress(line.cell(STUDENT_ID)))) {
             return file;
