@@ -336,4 +336,17 @@ public final class Browser implements AutoCloseable {
         var dark = Map.of("name", "prefers-color-scheme", "value", "dark");
         tab.call("Emulation.setEmulatedMedia", Map.of("features", List.of(dark)));
     }
+
+    /** Types a number and Enter as a card scanner does. The keys carry their times, so a busy machine changes nothing. */
+    public void scan(String id) {
+        double seconds = System.currentTimeMillis() / 1000.0;
+        for (String text : (id + "\r").split("")) {
+            seconds += 0.005;
+            String key = text.equals("\r") ? "Enter" : text;
+            for (String type : new String[] {"keyDown", "keyUp"}) {
+                tell(
+                        "Input.dispatchKeyEvent", Map.of("type", type, "key", key, "text", text, "timestamp", seconds));
+            }
+        }
+    }
 }

@@ -112,7 +112,7 @@ class DeskShiftTest {
         browser.press(".top button.main");
         browser.fill("dialog input[name=who]", "S2021003");
         browser.press("dialog .people button");
-        browser.set("dialog select[name=seat]", "4");
+        Librarian.chooseSeat(browser, "4");
         browser.press("dialog button.main");
         browser.find("[data-seat='4'] .block");
 
@@ -129,6 +129,18 @@ class DeskShiftTest {
         browser.find("nav a[href='#today'][aria-current]");
         browser.awaitResponses();
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void closedDayLinksToTheOpeningHoursOnlyForThoseWhoMayOpenThem() {
+        LocalDate closed = LocalDate.ofInstant(node.testNode.clock.now(), ZoneId.of("UTC")).plusDays(200);
+        staff.ok("POST /v1/openingHours:set", "{'branch':'Main Library','special_days':[{'date':'" + closed + "'}]}");
+        for (String role : List.of("DESK", "MANAGER")) {
+            signIn(role);
+            browser.set("[name=shown-date]", closed.toString());
+            browser.find(".closed-day");
+            assertThat(browser.texts(".closed-day a")).hasSize(role.equals("DESK") ? 0 : 1);
+        }
     }
 
     @Test

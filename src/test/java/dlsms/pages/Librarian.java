@@ -73,4 +73,15 @@ public final class Librarian {
     public static void unfoldToday(Browser browser) {
         browser.ask("localStorage.setItem('dlsms.today', arguments[0])", "timeline\ndue\naway\nwaiting");
     }
+
+    /** Searches the dialog's seat picker, and chooses the first match. */
+    public static void chooseSeat(Browser browser, String text) {
+        browser.fill("dialog .seat-picker [role=combobox]", text);
+        browser.press("dialog .seat-picker [role=option]");
+    }
+
+    /** Waits until the dialog's seat picker shows the seat with this name. */
+    public static void awaitSeat(Browser browser, String name) {
+        browser.awaitThat("return document.querySelector('#seat-picker')?.value.startsWith('" + name + " · ')");
+    }
 }

@@ -113,14 +113,6 @@ class SharedDeviceTest {
     /** Types as a scanner does. The keys carry their own times, so that a busy machine doesn't slow them down. */
     private void scan(String id) {
         browser.find("input");
-        double seconds = System.currentTimeMillis() / 1000.0;
-        for (String text : (id + "\r").split("")) {
-            seconds += 0.005;
-            String key = text.equals("\r") ? "Enter" : text;
-            for (String type : new String[] {"keyDown", "keyUp"}) {
-                browser.tell(
-                        "Input.dispatchKeyEvent", Map.of("type", type, "key", key, "text", text, "timestamp", seconds));
-            }
-        }
+        browser.scan(id);
     }
 }

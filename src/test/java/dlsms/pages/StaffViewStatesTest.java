@@ -204,7 +204,8 @@ class StaffViewStatesTest {
                 "dialog [name=date]",
                 LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(3).toString());
 
-        browser.await("dialog [name=seat] option:last-child", "may be taken at this time");
+        browser.fill("#seat-picker", "may be taken");
+        browser.await("dialog [role=option]", "may be taken at this time");
     }
 
     @Test

@@ -14,7 +14,7 @@ import { findPlace } from '../shared/domain/places.js';
 import { languageButtons } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
 import { deviceNotices, hasBranchNotices, reloadNoticesIfDue } from './notices.js';
-import { ScanDetector } from './scanner.js';
+import { ScanDetector } from '../shared/base/scanner.js';
 import { isServerReachable, reloadIfChanged } from './version.js';
 import { KioskVisit } from './visit.js';
 

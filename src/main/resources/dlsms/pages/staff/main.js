@@ -11,12 +11,14 @@ import { loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
 import { idleWarning } from './account/idle-warning.js';
 import { openPerson } from './account/person.js';
+import './account/scanned-person.js';
 import { signInPage } from './account/sign-in.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import { healthNotice, refreshHealth } from './cluster/health.js';
 import { refreshRetentionReminder, retentionReminder, trialLabel } from './cluster/reminders.js';
 import { refreshAttention } from './common/attention.js';
 import { errorAlert, tabs, inputValue } from './common/components.js';
+import './common/date-pairs.js';
 import {
   attempt,
   branchName,
@@ -286,7 +288,8 @@ const accessDeniedPage = () => html`
 
 const welcome = () => html`
   <h1>${say('staff.welcome')}</h1>
-  <p class="lead">${say('staff.no-branch')} <a href="#seats">${say('staff.seats')}</a></p>
+  <p class="lead">${say('staff.no-branch')}
+    ${isPermitted(pages.seats) ? html`<a href="#seats">${say('staff.seats')}</a>` : nothing}</p>
   ${isPermitted(pages.start) ? stepList() : nothing}`;
 
 /** @param {Event} event */

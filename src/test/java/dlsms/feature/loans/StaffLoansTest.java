@@ -199,7 +199,7 @@ class StaffLoansTest {
         staff.confirm();
         browser.await(row(ALICE), "Accepted");
         browser.press("#take-out");
-        browser.set("dialog [name=place]", "2");
+        Librarian.chooseSeat(browser, "L002");
         giveAPublicReason("It is needed for a repair");
         browser.await(row(BOB), "On the waitlist");
         checkLayout("drawn");

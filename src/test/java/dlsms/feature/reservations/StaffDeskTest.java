@@ -245,7 +245,7 @@ class StaffDeskTest {
             browser.press(".views .chip");
             browser.await(".live-plan", "R1");
             browser.press(".top button.main");
-            browser.await("dialog [name=seat] :checked", "R1");
+            Librarian.awaitSeat(browser, "R1");
         } finally {
             Librarian.unfoldToday(browser);
             browser.open(node.uri("/staff"));
@@ -264,7 +264,7 @@ class StaffDeskTest {
         assertThat(browser.barriers()).isEmpty();
         browser.enter();
         browser.await("dialog .chosen", "Charlie Brown");
-        browser.find("dialog [name=reason]").sendKeys("Asked at the desk", Keys.ENTER);
+        browser.fill("dialog [name=reason]", "Asked at the desk" + Keys.ENTER);
         browser.awaitNo("dialog");
         assertThat(node.send(node.byStaff("/v1/users/3/notices")).body()).contains("Asked at the desk");
         assertThat(newestOf(3).get("seat_id").getAsInt()).isEqualTo(20);
@@ -275,9 +275,7 @@ class StaffDeskTest {
         // The driver clicks the middle of the row, which is hidden behind the seat labels late in the day.
         browser.ask("document.querySelector('.grid').scrollLeft = 0");
         browser.press("[data-seat='22'] .track");
-        browser.find("dialog select[name=seat]");
-        assertThat(browser.ask("return document.querySelector('dialog select[name=seat]').value"))
-                .isEqualTo("22");
+        Librarian.awaitSeat(browser, "22");
         browser.pressText("Reserve");
         browser.await("dialog .alert", "Search for a person and select them first");
     }
@@ -363,7 +361,7 @@ class StaffDeskTest {
         reserve(8, 9);
         browser.press(".todo button[aria-label='Assign seat: Grace Hopper']");
         browser.await("dialog .chosen", "Grace Hopper");
-        browser.set("dialog select[name=seat]", "12");
+        Librarian.chooseSeat(browser, "12");
         browser.pressText("Reserve");
         browser.await(".said", "Seat 12 is reserved for Grace Hopper until");
     }

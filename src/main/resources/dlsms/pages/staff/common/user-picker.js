@@ -19,6 +19,8 @@ const state = {
   people: [],
   /** @type {Read<void> | undefined} */
   search: undefined,
+  /** Whether Enter was pressed for the current search. */
+  isEntered: false,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
 };
@@ -31,8 +33,31 @@ export function choosePerson(user) {
   state.user = user;
   state.people = [];
   state.search = undefined;
+  state.isEntered = false;
   clearTimeout(state.next);
   show();
+}
+
+/** @param {string} text */
+function searchFor(text) {
+  /** @type {Read<void>} */
+  const search = new Read(
+    async () => {
+      const people = await findPeople(text);
+      if (search === state.search) {
+        state.people = people;
+        if (state.isEntered && people.length === 1) {
+          choosePerson(people[0]);
+        }
+      }
+    },
+    { run: loadOptional, isShown: () => search === state.search && Boolean(desk.dialog) },
+  );
+  state.search = search;
+  state.next = setTimeout(() => {
+    search.start();
+    show();
+  }, debounceMillis);
 }
 
 /** @param {Event} event */
@@ -40,21 +65,18 @@ function onInput(event) {
   const text = inputValue(event).trim();
   choosePerson(undefined); // a match for the previous text must not be taken for this one
   if (text.length > 1) {
-    /** @type {Read<void>} */
-    const search = new Read(
-      async () => {
-        const people = await findPeople(text);
-        if (search === state.search) {
-          state.people = people;
-        }
-      },
-      { run: loadOptional, isShown: () => search === state.search && Boolean(desk.dialog) },
-    );
-    state.search = search;
-    state.next = setTimeout(() => {
-      search.start();
-      show();
-    }, debounceMillis);
+    searchFor(text);
+  }
+}
+
+/** A scanner presses Enter before the search has finished. @param {KeyboardEvent} event */
+function onKeyDown(event) {
+  if (event.key === 'Enter' && state.search) {
+    event.preventDefault();
+    state.isEntered = true;
+    if (state.people.length) {
+      choosePerson(state.people[0]);
+    }
   }
 }
 
@@ -76,11 +98,6 @@ export const personPicker = () =>
     <label class="field">${say('staff.for-whom')}
       <input name="who" type="search" autocomplete="off" autofocus
         placeholder=${say(may('manage') ? 'staff.who-hint' : 'staff.who-hint-desk')} @input=${onInput}
-        @keydown=${(/** @type {KeyboardEvent} */ event) => {
-          if (event.key === 'Enter' && state.people.length) {
-            event.preventDefault();
-            choosePerson(state.people[0]);
-          }
-        }}></label>
+        @keydown=${onKeyDown}></label>
     ${state.search ? whenLoaded(state.search, matches, state.people.length ? '' : say('today.found-none')) : nothing}
   </div>`;

@@ -4,8 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
 import { copyableText } from '../../shared/ui/copy.js';
-import { form, select } from '../common/components.js';
+import { form } from '../common/components.js';
 import { areaName, selectBranch, desk, loadOptional, showDialog } from '../common/desk.js';
+import { SeatPicker } from '../common/seat-picker.js';
 import { withPageData } from '../common/view-state.js';
 import { termFacts } from './allocations.js';
 import { acceptAction, applicationState, removeAction } from './application.js';
@@ -16,9 +17,9 @@ import {
   factList,
   filterButtons,
   holderName,
-  groupPlaces,
   PagedList,
   formatDateTime,
+  placeChoices,
   placeInArea,
   placeName,
   publicReasonField,
@@ -216,14 +217,12 @@ function changesCard(allocation) {
  */
 function openPlaceChange(places, isReinstating) {
   const text = say(isReinstating ? 'lending.put-back' : 'lending.take-out');
-  const choices = groupPlaces(places)
-    .flatMap((group) => group.places)
-    .map((each) => ({ id: each.id, text: placeInArea(each) }));
+  const picker = new SeatPicker(placeChoices(places)[0]?.id, 'place');
   showDialog(() =>
     form(
       text,
       html`
-    ${select(say('lending.place'), 'place', choices)}
+    ${picker.render(say('lending.place'), placeChoices(places))}
     <p>${say(isReinstating ? 'lending.put-back-what' : 'lending.take-out-what')}</p>
     ${publicReasonField()}`,
       {

@@ -8,16 +8,9 @@ import { showChangeDialog } from '../common/change-dialog.js';
 import { reasonField } from '../common/components.js';
 import { attempt, desk, branchPath } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { SeatPicker } from '../common/seat-picker.js';
 import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
-import {
-  submitChange,
-  extensionField,
-  groupPlaces,
-  placeInArea,
-  placeName,
-  termFields,
-  termError,
-} from './loan-parts.js';
+import { submitChange, extensionField, placeChoices, placeName, termFields, termError } from './loan-parts.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 
@@ -44,21 +37,14 @@ export const lendFreePlace = () =>
 
 /** @param {Place[]} places the places to choose from */
 export function openLendingForm(places) {
-  const groups = groupPlaces(places);
+  const picker = new SeatPicker(placeChoices(places)[0].id, 'place');
   choosePerson(undefined);
   showChangeDialog({
     title: say('lending.lend'),
     content: (displaces) =>
       html`
     ${personPicker()}
-    <label class="field">${say('lending.place')}
-      <select name="place">${groups.map(
-        (group) =>
-          html`<optgroup label=${group.name}>${group.places.map(
-            (each) => html`
-        <option value=${each.id}>${placeInArea(each)}</option>`,
-          )}</optgroup>`,
-      )}</select></label>
+    ${picker.render(say('lending.place'), placeChoices(places))}
     ${termFields(isoDate(libraryNow()))}
     ${extensionField()}
     ${displaces ? html`<p class="small">${say('lending.no-reason')}</p>` : reasonField()}`,

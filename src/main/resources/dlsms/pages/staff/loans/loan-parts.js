@@ -48,6 +48,12 @@ export const placeName = (place) => `${enumLabel('kind', place.kind)} ${place.la
 /** @param {Place} place */
 export const placeInArea = (place) => `${placeName(place)} · ${anyPlaceName(place)}`;
 
+/** Describes places for the picker. @param {Place[]} places */
+export const placeChoices = (places) =>
+  groupPlaces(places)
+    .flatMap((group) => group.places)
+    .map((each) => ({ id: each.id, name: placeName(each), more: anyPlaceName(each) }));
+
 /** @param {{user_name: string}} record a loan or an application */
 export const holderName = (record) => record.user_name || say('lending.no-name');
 

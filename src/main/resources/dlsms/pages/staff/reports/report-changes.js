@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { select, inputValue } from '../common/components.js';
-import { areaName, show } from '../common/desk.js';
+import { areaName, may, show } from '../common/desk.js';
 import { rankedAreas } from './report-answers.js';
 import { bar, barTable, reportSection } from './report-charts.js';
 import {
@@ -66,7 +66,7 @@ export function whatIfSection(report) {
         : nothing
     }
     ${seatCountWhatIf(rankedAreas(report).filter((each) => each.seats))}
-    <p class="no-print"><a href="#rules">${say('report.try-rules')}</a></p>`,
+    ${may('manage') ? html`<p class="no-print"><a href="#rules">${say('report.try-rules')}</a></p>` : nothing}`,
   );
 }
 

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { outsideHoursText, refusalText } from '../../shared/api/refusals.js';
 import { reactionMillis } from '../../shared/base/taps.js';
-import { formatShortDay } from '../../shared/base/times.js';
+import { formatShortDay, isoDate } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { isTaken } from '../../shared/domain/availability.js';
 import { loadOptional, show } from '../common/desk.js';
@@ -27,7 +27,7 @@ export class BookingPreview {
     this.dates = [];
     /** When the warnings on the screen last changed. */
     this.shownAt = 0;
-    /** @type {Map<number, boolean>} the dates that staff have ticked or unticked, by their start */
+    /** @type {Map<string, boolean>} the dates that staff have ticked or unticked */
     this.choices = new Map();
   }
 
@@ -79,7 +79,10 @@ export class BookingPreview {
   chosen(items) {
     return items.filter((item, at) => {
       const date = this.dates[at];
-      return items.length === 1 || (date?.allowed !== false && (this.choices.get(+item.start_time) ?? !isClosed(date)));
+      return (
+        items.length === 1
+        || (date?.allowed !== false && (this.choices.get(isoDate(item.start_time)) ?? !isClosed(date)))
+      );
     });
   }
 
@@ -93,7 +96,7 @@ export class BookingPreview {
     const row = (/** @type {Item} */ item, /** @type {number} */ at) => {
       const date = this.dates[at];
       const choose = () => {
-        this.choices.set(+item.start_time, !chosenItems.includes(item));
+        this.choices.set(isoDate(item.start_time), !chosenItems.includes(item));
         show();
       };
       return html`

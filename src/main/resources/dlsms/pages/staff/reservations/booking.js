@@ -16,7 +16,8 @@ import {
 } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { isReported, isRoom } from '../../shared/domain/availability.js';
-import { periodOn, seriesDates, toggleWeekday } from '../../shared/domain/series.js';
+import { daysAheadMax, periodOn, seriesDates, toggleWeekday } from '../../shared/domain/series.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 import {
   checkbox,
   form,
@@ -27,18 +28,9 @@ import {
   unknownPeriodWarning,
   inputValue,
 } from '../common/components.js';
-import {
-  areaName,
-  dismissDialog,
-  desk,
-  showDialog,
-  sayOfSeat,
-  seatKind,
-  seatName,
-  branchSeats,
-  show,
-} from '../common/desk.js';
+import { dismissDialog, desk, showDialog, sayOfSeat, seatKind, branchSeats, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { SeatPicker, seatChoice } from '../common/seat-picker.js';
 import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
 import { closeSeatButton } from '../seats/seat-forms.js';
 import { BookingPreview } from './booking-preview.js';
@@ -60,7 +52,7 @@ const hour = 3_600_000;
 const datesMax = 100;
 
 const state = {
-  seat: 0,
+  picker: new SeatPicker(),
   /** Whether the form was opened for a particular seat. */
   wasSeatChosen: false,
   date: '',
@@ -70,6 +62,8 @@ const state = {
   /** Whether the user checks in at once. */
   isHere: false,
   dateCount: 1,
+  /** @type {string | undefined} the series' last date, if staff have entered it instead of the number of dates */
+  lastDate: undefined,
   intervalWeeks: 1,
   /** @type {readonly string[]} the weekdays of a series; empty for that of its first date */
   weekdays: [],
@@ -82,7 +76,7 @@ export function openBookingForm(prefill) {
   const isToday = !prefill.date || prefill.date === isoDate(libraryNow());
   const until = prefill.until ? parseTime(prefill.until) : new Date(from.getTime() + 2 * hour);
   Object.assign(state, {
-    seat: prefill.seat ?? 0,
+    picker: new SeatPicker(prefill.seat),
     wasSeatChosen: Boolean(prefill.seat),
     date: isToday ? isoDate(from) : prefill.date,
     from: isoTime(from),
@@ -90,12 +84,13 @@ export function openBookingForm(prefill) {
     isNow: isToday && !prefill.from,
     isHere: false,
     dateCount: 1,
+    lastDate: undefined,
     intervalWeeks: 1,
     weekdays: [],
     preview: new BookingPreview(),
   });
   const usableSeats = freeSeats().filter((seat) => !isReported(seat, start()));
-  state.seat ||=
+  state.picker.chosen ||=
     wantedOrSimilarSeat(usableSeats, prefill.like)
     ?? (usableSeats.find((seat) => !isRoom(seat)) ?? usableSeats[0])?.id
     ?? 0;
@@ -164,7 +159,21 @@ function change(changes) {
 
 const chosenWeekdays = () => (state.weekdays.length ? state.weekdays : [weekdayOf(state.date)]);
 
-const isSeries = () => !state.isNow && state.dateCount > 1 && state.dateCount <= datesMax;
+/** Returns the dates that the form describes. There is one too many if the last date is too far ahead. */
+function requestedDates() {
+  const { date, dateCount, lastDate, intervalWeeks } = state;
+  if (!date || state.isNow || (lastDate === undefined ? dateCount < 2 || dateCount > datesMax : lastDate <= date)) {
+    return date ? [date] : [];
+  }
+  const pattern = { weekdays: chosenWeekdays(), intervalWeeks };
+  return lastDate
+    ? seriesDates(date, pattern, datesMax + 1).filter((each) => each <= lastDate)
+    : seriesDates(date, pattern, dateCount);
+}
+
+const hasTooManyDates = () => requestedDates().length > datesMax;
+
+const isSeries = () => (state.lastDate === undefined ? state.dateCount > 1 : state.lastDate > state.date);
 
 /** Returns the reservations that the form describes. "Now" is the start of the minute, so that it changes seldom. */
 function requestedItems() {
@@ -172,16 +181,15 @@ function requestedItems() {
     return [];
   }
   const period = { from: new Date(+start() - (+start() % 60_000)), until: end() };
-  const pattern = { weekdays: chosenWeekdays(), intervalWeeks: state.intervalWeeks };
-  return (isSeries() ? seriesDates(state.date, pattern, state.dateCount) : [state.date]).map((date) => ({
-    seat_id: state.seat,
+  return requestedDates().map((date) => ({
+    seat_id: state.picker.chosen,
     ...periodOn(period, state.date, date),
   }));
 }
 
 function previewRequest() {
   const user = chosenPerson();
-  return user && state.date && state.from && state.until
+  return user && state.date && state.from && state.until && requestedDates().length && !hasTooManyDates()
     ? { user: String(user.id), reservations: requestedItems(), isWalkIn: state.isNow && state.isHere }
     : undefined;
 }
@@ -189,11 +197,18 @@ function previewRequest() {
 const checkInBox = () =>
   checkbox(say('staff.sits-down'), 'here', state.isHere, () => change({ isHere: !state.isHere }));
 
-const repetitionFields = () => html`
-  <div class="pair">
+/** The number of dates and the last date each follow the one that staff have changed last. */
+const repetitionFields = (dates = requestedDates()) => html`
+  <div class="triple repetition">
     <label class="field">${say('staff.dates')}
-      <input name="weeks" type="number" min="1" max=${datesMax} value="1" autocomplete="off"
-        @input=${(/** @type {Event} */ event) => change({ dateCount: Number(inputValue(event)) })}></label>
+      <input name="weeks" type="number" min="1" max=${datesMax} autocomplete="off"
+        .value=${String((state.lastDate === undefined ? state.dateCount : dates.length) || '')}
+        @input=${(/** @type {Event} */ event) =>
+          change({ dateCount: Number(inputValue(event)), lastDate: undefined })}></label>
+    <label class="field">${say('staff.last-date')}
+      <input name="last" type="date" required min=${state.date} max=${state.date && daysAfter(state.date, daysAheadMax - 1)}
+        .value=${state.lastDate ?? dates[dates.length - 1] ?? ''}
+        @change=${(/** @type {Event} */ event) => change({ lastDate: inputValue(event) })}></label>
     ${select(
       say('several.repeat'),
       'interval_weeks',
@@ -215,42 +230,31 @@ const weekdayChips = () => html`
       >${formatWeekday(at + 1, 'short')}</button>`,
   )}</div>`;
 
+/** @param {Seat} seat @param {Date} from @param {Date} until */
+const seatNote = (seat, from, until) =>
+  [
+    unavailableReason(seat, from, until) || turnoverWarning(seat, from, until) || unknownPeriodWarning(seat, until),
+    isReported(seat, from) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+
 function view() {
   const choices = freeSeats();
-  state.seat ||= choices[0]?.id ?? 0; // no seat was known or free when the form opened
+  state.picker.chosen ||= choices[0]?.id ?? 0; // no seat was known or free when the form opened
   state.preview.follow(previewRequest());
-  const chosenSeat = desk.live?.seats.get(state.seat);
-  const isTaken = chosenSeat && !choices.includes(chosenSeat);
   const [from, until] = [start(), end()];
   const mayBeUnavailable = (/** @type {Seat} */ seat) =>
     isReported(seat, from) || Boolean(turnoverWarning(seat, from, until) || unknownPeriodWarning(seat, until));
   const sortedSeats = [...choices].sort((one, other) => +mayBeUnavailable(one) - +mayBeUnavailable(other));
-  const listedSeats = isTaken ? [chosenSeat, ...sortedSeats] : sortedSeats;
+  const listedSeats = [...new Set([...sortedSeats, ...branchSeats()])];
   return form(
     say('staff.book-for'),
     html`
     ${personPicker()}
-    ${select(
-      seatKind(state.seat),
-      'seat',
-      listedSeats.map((seat) => ({
-        id: seat.id ?? 0,
-        text: [
-          seatName(seat),
-          areaName(seat.area),
-          unavailableReason(seat, from, until)
-            || turnoverWarning(seat, from, until)
-            || unknownPeriodWarning(seat, until),
-          isReported(seat, from) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
-        ]
-          .filter(Boolean)
-          .join(' · '),
-      })),
-      state.seat,
-      (event) => {
-        state.seat = Number(inputValue(event));
-        show();
-      },
+    ${state.picker.render(
+      seatKind(state.picker.chosen),
+      listedSeats.map((seat) => seatChoice(seat, seatNote(seat, from, until))),
     )}
     <div class="triple">
       <label class="field">${say('staff.date')} <input type="date" name="date" required .value=${state.date}
@@ -260,10 +264,14 @@ function view() {
       <label class="field">${say('staff.until')} <input type="time" name="until" required .value=${state.until}
         @change=${fieldSetter('until')}></label></div>
     ${state.isNow ? checkInBox() : repetitionFields()}
-    <div role="status">${state.preview.render(requestedItems())}</div>
-    ${reasonField()}`,
+    ${reasonField()}
+    <div role="status">${
+      hasTooManyDates()
+        ? html`<p class="warning">${say('staff.dates-too-many', { max: datesMax })}</p>`
+        : state.preview.render(requestedItems())
+    }</div>`,
     { text: say(state.preview.isClosed ? 'staff.book-closed' : 'staff.book'), send },
-    state.wasSeatChosen ? closeSeatButton(state.seat) : undefined,
+    state.wasSeatChosen ? closeSeatButton(state.picker.chosen) : undefined,
   );
 }
 
@@ -271,7 +279,7 @@ function view() {
 async function send(values) {
   const request = previewRequest();
   if (!request) {
-    feedback.showProblem(say('staff.whom-missing'));
+    feedback.showProblem(say(chosenPerson() ? 'staff.dates-missing' : 'staff.whom-missing'));
     return;
   }
   const name = chosenPerson()?.name ?? '';

@@ -5,7 +5,7 @@ import { ask } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { mergedPeriods } from '../../shared/domain/availability.js';
-import { areaName, desk, branchPath, fetchAllHours, refreshAreas } from '../common/desk.js';
+import { areaName, desk, branchPath, fetchAllHours, may, refreshAreas } from '../common/desk.js';
 import { dayAndTime } from './reservation.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
@@ -99,5 +99,5 @@ export function closedNotice(day) {
             })}</span>`
           : nothing
       }
-      <a href="#hours">${say('staff.hours')}</a></p>`;
+      ${may('manage') ? html`<a href="#hours">${say('staff.hours')}</a>` : nothing}</p>`;
 }

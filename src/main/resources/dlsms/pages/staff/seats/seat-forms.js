@@ -6,8 +6,10 @@ import { allFeatures, featureText, isOwnFeature } from '../../shared/domain/feat
 import { formatDayAndTime, isoDate, libraryNow, toInstant, parseTime, isoTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { isClosed, isRoom, labelCharsMax } from '../../shared/domain/availability.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { field, form, reasonField } from '../common/components.js';
+import { keepNotBefore } from '../common/date-pairs.js';
 import {
   areaName,
   attempt,
@@ -271,6 +273,10 @@ export function closeSeats(seatList, onDone) {
   const fieldSetter = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
     times[name] = /** @type {HTMLInputElement} */ (event.target).value;
     show();
+    if (name === 'day' && times.day) {
+      const earliestDay = daysAfter(times.day, times.until > times.from ? 0 : 1);
+      keepNotBefore(document.querySelector('dialog [name=lastDay]'), earliestDay);
+    }
   };
   const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
     <label class="field">${label} <input name=${name} required value=${times[name]} @change=${fieldSetter(name)}
@@ -302,6 +308,7 @@ export function closeSeats(seatList, onDone) {
     <label class="box"><input type="checkbox" .checked=${times.isUntilReopened}
       @change=${() => {
         times.isUntilReopened = !times.isUntilReopened;
+        times.lastDay = times.lastDay < times.day ? daysAfter(times.day, 1) : times.lastDay;
         show();
       }}>
       ${say('staff.until-opened')}</label>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ScanDetector } from '/hall/scanner.js';
+import { ScanDetector } from '/shared/base/scanner.js';
 
 /** Presses each group's keys at its interval, with a second between the groups. Returns the scans. */
 function scansOf(...groups) {
