@@ -156,8 +156,8 @@ class DeskFormsTest {
         assertThat(valueOf("last")).isEqualTo(day(5));
 
         open("today");
-        browser.fill("#find", "30" + Keys.ENTER);
-        browser.pressText("Close seat 30");
+        browser.fill("#find", "18" + Keys.ENTER);
+        browser.pressText("Close seat 18");
         browser.set("dialog [name=day]", day(10));
         assertThat(valueOf("lastDay")).isEqualTo(day(11));
     }

@@ -80,7 +80,7 @@ final class FilledLoans {
         operator.loans(requestId())
                 .handOverKey(HandOverKeyRequest.newBuilder()
                         .setLoanId(loan)
-                        .setKey("K1")
+                        .setKey("K" + loan)
                         .build());
     }
 

@@ -152,7 +152,7 @@ public final class LendingGenerator implements CommandGenerator {
         Actor holder = Library.student(
                 book.loan(loan).map(found -> found.user().value()).orElse(1));
         return switch (kind) {
-            case 1, 2, 3 -> staff(new HandOver(loan, "K", random.nextInt(4) == 0));
+            case 1, 2, 3 -> staff(new HandOver(loan, "K" + loan % 10, random.nextInt(4) == 0));
             case 4, 5 -> staff(new TakeBack(loan, random.nextInt(3) == 0));
             case 6 -> staff(new Remind(loan));
             case 7 -> staff(new ExtendLoan(loan, Optional.empty()));

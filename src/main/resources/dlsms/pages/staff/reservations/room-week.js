@@ -158,7 +158,7 @@ function reservationBlock(reservation, position) {
   const awaited =
     status === 'CONFIRMED'
     && (party?.approval_deadline ? say('week.needs-approval') : party?.confirm_deadline && say('week.needs-guests'));
-  const notes = [awaited, status === 'CHECKED_IN' && say('staff.is-here'), series && say('week.series')].filter(
+  const notes = [reservation.purpose, awaited, status === 'CHECKED_IN' && say('staff.is-here'), series && say('week.series')].filter(
     Boolean,
   );
   const times = timesText(+parseTime(reservation.start_time), +parseTime(reservation.end_time));

@@ -132,10 +132,23 @@ class LoanRulesTest {
     }
 
     @Test
+    void keyThatIsOutIsNotIssuedAgainInItsArea() {
+        lend(1, 1, 0, 9);
+        lend(2, 2, 0, 9);
+        lend(SEAT_PLACE, 3, 0, 9);
+        library.does(new HandOver(1, "K1", false));
+
+        assertThat(resultOf(library.does(new HandOver(2, "k1", false)))).isEqualTo("KEY_STILL_OUT");
+        assertThat(resultOf(library.does(new HandOver(3, "K1", false)))).isEqualTo("done");
+        library.does(new TakeBack(1, false));
+        assertThat(resultOf(library.does(new HandOver(2, "K1", false)))).isEqualTo("done");
+    }
+
+    @Test
     void overdueLoanCanBeExtendedUntilItsLatestDay() {
         for (int number = 1; number <= 2; number++) {
             lend(number, number, 0, 9);
-            library.does(new HandOver(number, "K", false));
+            library.does(new HandOver(number, "K" + number, false));
         }
         term.advance(DAY.multipliedBy(15));
         assertThat(resultOf(term.by(1, new ExtendLoan(1, Optional.empty())))).isEqualTo("done");
