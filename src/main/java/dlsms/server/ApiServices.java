@@ -31,9 +31,11 @@ import dlsms.feature.overview.Overviews;
 import dlsms.feature.presence.PresenceApi;
 import dlsms.feature.privacy.PrivacyApi;
 import dlsms.feature.reports.ReportApi;
+import dlsms.feature.reservations.ChangeLists;
 import dlsms.feature.reservations.DailyDrawApi;
 import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.ReservationApi;
+import dlsms.feature.reservations.ReservationChangeApi;
 import dlsms.feature.reservations.RoomApi;
 import dlsms.feature.reservations.WaitlistApi;
 import dlsms.feature.seats.PictureApi;
@@ -103,6 +105,7 @@ public record ApiServices(
                         channels),
                 new ReservationApi(
                         gateway, useCases.reservations(), useCases.rooms(), useCases.calendars(), access.accounts()),
+                new ReservationChangeApi(new ChangeLists(gateway), channels),
                 new RoomApi(useCases.rooms(), useCases.reservations(), access.accounts()),
                 new DailyDrawApi(new DailyDraws(gateway), useCases.rooms(), access.accounts()),
                 new LoanApi(useCases.loans(), access.accounts(), channels),

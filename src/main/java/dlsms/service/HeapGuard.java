@@ -2,6 +2,7 @@ package dlsms.service;
 
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.ImportLoans;
@@ -152,7 +153,7 @@ public final class HeapGuard {
                 false;
             case LibraryCommand.ChangeEnd _, LibraryCommand.Move _, LibraryCommand.Undo _, LibraryCommand.Tick _ ->
                 false;
-            case LibraryCommand.ReportProblem _, LibraryCommand.EndSeatReport _ -> false;
+            case ChangeReservations _, LibraryCommand.ReportProblem _, LibraryCommand.EndSeatReport _ -> false;
             case LibraryCommand.LeaveWaitlist _, LibraryCommand.Notify _, LibraryCommand.Operation _ -> false;
             case LibraryCommand.ChangeSeat _, LibraryCommand.ChangePlace _, LibraryCommand.SetPicture _ -> false;
             case LibraryCommand.SetBookingRules _, LibraryCommand.SetOpeningHours _, LibraryCommand.IfUnchanged _ ->

@@ -73,6 +73,8 @@ final class CommandDecoder {
             decoderEntry(BodyCase.REPORT_PROBLEM, command -> ReservationCodec.decode(command.getReportProblem())),
             decoderEntry(BodyCase.UNDO, command -> ReservationCodec.decode(command.getUndo())),
             decoderEntry(BodyCase.MOVE, command -> ReservationCodec.decode(command.getMove())),
+            decoderEntry(
+                    BodyCase.CHANGE_RESERVATIONS, command -> ChangeListCodec.decode(command.getChangeReservations())),
             decoderEntry(BodyCase.RESERVE_ANY, command -> SeatCriteriaCodec.decode(command.getReserveAny())),
             decoderEntry(BodyCase.ENTER_DRAW, command -> SeatCriteriaCodec.decode(command.getEnterDraw())),
             decoderEntry(BodyCase.LEAVE_DRAW, command -> new DrawCommand.LeaveDraw(command.getLeaveDraw())),

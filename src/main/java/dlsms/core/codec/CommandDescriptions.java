@@ -9,6 +9,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.ImportReservations;
@@ -136,6 +137,7 @@ final class CommandDescriptions {
                         + (list.isPlainHistory()
                                 ? " past reservations"
                                 : " reservations, withdraw " + list.withdrawn().size());
+            case ChangeReservations list -> "change " + list.changes().size() + " reservations";
             case PrivacyCommand.RenewCalendar(UserId user) -> "renew the calendar address of user " + user;
             case PrivacyCommand.SetTerms set -> set.correction() ? "correct the terms of use" : "set the terms of use";
             case PrivacyCommand.AcceptTerms(int version, String language) ->

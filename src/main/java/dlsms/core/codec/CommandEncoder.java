@@ -4,6 +4,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.command.AccountCommand;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.ImportReservations;
@@ -103,6 +104,7 @@ final class CommandEncoder {
             case PresenceCommand presence -> PresenceCodec.put(target, presence);
             case PartyCommand party -> PartyCodec.put(target, party);
             case ImportReservations list -> target.setImportReservations(ReservationCodec.encode(list));
+            case ChangeReservations list -> target.setChangeReservations(ChangeListCodec.encode(list));
             case PrivacyCommand privacy -> UserCodec.put(target, privacy);
             case CredentialCommand credential -> CredentialCodec.put(target, credential);
             case AccountCommand accounts -> AccountExpiryCodec.put(target, accounts);

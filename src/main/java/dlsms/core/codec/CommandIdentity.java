@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.ImportReservations;
@@ -55,6 +56,7 @@ public final class CommandIdentity {
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
             case LibraryCommand.ReserveAny _, DrawCommand _, CredentialCommand _, OwnFeatureCommand _ -> false;
             case LibraryCommand.ReserveSeveral _, LibraryCommand.ChangeEnd _, LibraryCommand.StepAway _ -> false;
+            case ChangeReservations _ -> false;
             case LibraryCommand.End _, LibraryCommand.Cancel _, ImportReservations _, PartyCommand _ -> false;
             case LibraryCommand.JoinWaitlist _, LibraryCommand.LeaveWaitlist _, LibraryCommand.Notify _ -> false;
             case LibraryCommand.AddSeat _, LibraryCommand.ChangeSeat _, LibraryCommand.ImportSeats _ -> false;

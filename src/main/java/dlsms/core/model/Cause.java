@@ -91,7 +91,7 @@ public enum Cause {
     PAST_FORGOTTEN,
     /** The user's card has passed a gate. */
     PASSED_GATE,
-    /** A late proof of presence showed that the user had arrived in time, so a no-show was withdrawn. */
+    /** A no-show no longer counts against the account, because of a late proof of presence, or by staff. */
     NO_SHOW_FORGIVEN,
     /**
      * A reservation that had been released was restored, because a delayed proof of presence showed that the user had
@@ -99,8 +99,8 @@ public enum Cause {
      */
     GIVEN_AGAIN,
     /**
-     * A reservation's status was changed from no-show to cancelled, because a delayed proof of presence showed that the
-     * user had arrived in time.
+     * A reservation's status was changed from no-show to cancelled, because staff withdrew the no-show, or a delayed
+     * proof of presence showed that the user had arrived in time.
      */
     NO_SHOW_WITHDRAWN,
     /**

@@ -11,6 +11,16 @@ import java.util.SequencedMap;
 /** The result of a command, as returned to the caller. */
 public sealed interface Outcome {
 
+    /** Returns the reservation that a command about one reservation has changed, checked in or cancelled. */
+    default Optional<Reservation> changedReservation() {
+        return switch (this) {
+            case Changed(Reservation reservation) -> Optional.of(reservation);
+            case CheckedIn(Reservation reservation) -> Optional.of(reservation);
+            case Cancelled(Reservation reservation) -> Optional.of(reservation);
+            default -> Optional.empty();
+        };
+    }
+
     /**
      * An import succeeded.
      *
@@ -32,7 +42,7 @@ public sealed interface Outcome {
 
     record Reserved(Reservation reservation) implements Outcome {}
 
-    /** All requested reservations were made. */
+    /** All requested reservations were made or changed. */
     record ReservedSeveral(List<Reservation> reservations) implements Outcome {}
 
     record CheckedIn(Reservation reservation) implements Outcome {}

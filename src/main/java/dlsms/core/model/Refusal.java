@@ -341,7 +341,13 @@ public enum Refusal {
     PASSWORD_MUST_CHANGE(
             Kind.PERMISSION,
             "Staff need a password that has %s characters or more and is hard to guess. Sign in with a new_password",
-            "passwordCharsMin");
+            "passwordCharsMin"),
+    /** A list of changes would no longer do what its preview reported. */
+    PREVIEW_OUTDATED(Kind.PRECONDITION, "Something has changed since the preview, so nothing was changed"),
+    /** No seat can replace the reserved one. Reports the number of people that it must hold. */
+    NO_SIMILAR_SEAT(Kind.EXISTS, "No similar seat or room is free", "people"),
+    /** The reservation has no no-show to withdraw. Reports its status. */
+    NOT_A_NO_SHOW(Kind.PRECONDITION, "The reservation has no no-show: its status is %s");
 
     private final Kind kind;
     private final String text;

@@ -5,6 +5,7 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.BookingDay;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.ChangeListPreview;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.OfferResult;
@@ -20,6 +21,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.ImportReservations;
@@ -67,6 +69,7 @@ import dlsms.core.rules.presence.DeadlineExtensions;
 import dlsms.core.rules.reservations.AnySeatRules;
 import dlsms.core.rules.reservations.ArrivalRules;
 import dlsms.core.rules.reservations.AttendanceRules;
+import dlsms.core.rules.reservations.ChangeListRules;
 import dlsms.core.rules.reservations.DueDeadlines;
 import dlsms.core.rules.reservations.NextSteps;
 import dlsms.core.rules.reservations.PartyRules;
@@ -103,6 +106,7 @@ public final class LibraryRules {
     private final AnySeatRules anySeatRules;
     private final AttendanceRules attendanceRules;
     private final ReservationChangeRules changeRules;
+    private final ChangeListRules changeListRules;
     private final UndoRules undoRules;
     private final SeatProblemRules seatProblemRules;
     private final WaitlistRules waitlistRules;
@@ -151,6 +155,7 @@ public final class LibraryRules {
         this.anySeatRules = new AnySeatRules(reservationRules, waitlistRules);
         this.attendanceRules = new AttendanceRules(reservationRules);
         this.changeRules = new ReservationChangeRules(reservationRules);
+        this.changeListRules = new ChangeListRules(reservationRules, changeRules);
         this.undoRules = new UndoRules(policy, reservationRules);
         this.seatChangeRules = new SeatChangeRules(policy);
         this.seatProblemRules = new SeatProblemRules(reservationRules, changeRules, seatChangeRules);
@@ -185,8 +190,10 @@ public final class LibraryRules {
                 .map(Decision::of)
                 .orElseGet(() -> decide(contextForReservation(context, command), command));
         decision = SeatProblemRules.withReportsEnded(context, command, decision);
-        return DrawEntryRules.withDrawEntryUpdates(
-                context, QuotaChargeRules.withCharges(context, PeriodQuotaRules.withUsageCounted(context, decision)));
+        if (!(command instanceof ChangeReservations)) { // a list counts after each change, so that the next sees it
+            decision = QuotaChargeRules.withCharges(context, PeriodQuotaRules.withUsageCounted(context, decision));
+        }
+        return DrawEntryRules.withDrawEntryUpdates(context, decision);
     }
 
     /** Returns what the holder of a reservation must do next; {@link NextStep#seenBy} gives a guest's step. */
@@ -271,6 +278,19 @@ public final class LibraryRules {
                 .or(() -> ReservationRules.checkUser(context, command.user()))
                 .<SeriesPreview>map(SeriesPreview.Refused::new)
                 .orElseGet(() -> new SeriesPreview.Dates(new SeriesPreviews(reservationRules).of(context, command)));
+    }
+
+    /** Returns what would become of each change of a list. */
+    public ChangeListPreview preview(LibraryState state, Actor actor, Instant now, ChangeReservations command) {
+        var context = new RuleContext(state, withRights(state, actor, now, command), now);
+        return changeListRules.preview(context, command, change -> withRights(context, change));
+    }
+
+    /** Staff who lack the rights for a whole list keep them for its other changes. */
+    private Actor withRights(RuleContext context, ChangeReservations.Change change) {
+        return context.actor().isStaff()
+                ? context.actor()
+                : withRights(context.state(), context.actor(), context.now(), new ChangeReservations(List.of(change)));
     }
 
     /** Returns the parts of the slot that lie within opening hours, in order. */
@@ -368,6 +388,8 @@ public final class LibraryRules {
             case PresenceCommand presenceCommand -> presenceRules.decide(context, presenceCommand);
             case PartyCommand party -> partyRules.decide(context, party);
             case ImportReservations importCommand -> reservationImport.decide(context, importCommand);
+            case ChangeReservations list ->
+                changeListRules.decide(context, list, change -> withRights(context, change));
             case PrivacyCommand privacy -> PrivacyRules.decide(context, privacy);
             case CredentialCommand.IssueKey key -> CredentialRules.issueKey(context, key);
             case CredentialCommand.AdoptKeys adopt -> CredentialRules.adoptKeys(context, adopt);

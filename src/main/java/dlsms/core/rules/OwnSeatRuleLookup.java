@@ -6,6 +6,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.User;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PartyCommand;
@@ -16,6 +17,8 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.seating.SeatPreferences;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -32,6 +35,9 @@ record OwnSeatRuleLookup(
     Stream<BookingRules> rulesOf(LibraryCommand command) {
         if (command instanceof LibraryCommand.ReservationScoped scopedCommand) {
             return rulesFor(scopedCommand);
+        }
+        if (command instanceof ChangeReservations list) {
+            return list.changes().stream().flatMap(this::rulesFor);
         }
         if (command instanceof LibraryCommand.Reserve reserve && user.equals(reserve.user())) {
             return forSeat(reserve.seat(), reserve.slot().start());
@@ -95,6 +101,23 @@ record OwnSeatRuleLookup(
             return Stream.concat(currentRules, forSeat(move.seat(), start.isAfter(now) ? start : now));
         }
         return currentRules;
+    }
+
+    /** A similar seat may be in any area of the branch. */
+    private Stream<BookingRules> rulesFor(ChangeReservations.Change change) {
+        List<BookingRules> currentRules =
+                rulesFor(new LibraryCommand.Cancel(change.reservation())).toList();
+        Optional<Reservation> open = state.reservation(change.reservation());
+        if (currentRules.isEmpty() || open.isEmpty() || !(change instanceof ChangeReservations.Edit edit)) {
+            return currentRules.stream();
+        }
+        Instant start = Collections.max(List.of(edit.applyTo(open.get().slot()).start(), now));
+        var branch = new Scope(state.seat(open.get().seat()).orElseThrow().branch(), "");
+        return Stream.concat(
+                currentRules.stream(),
+                edit.toSimilarSeat()
+                        ? forPlace(branch, start)
+                        : forSeat(edit.seat().orElse(open.get().seat()), start));
     }
 
     /**

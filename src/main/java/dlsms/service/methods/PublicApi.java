@@ -23,6 +23,7 @@ import dlsms.wire.v1.Pictures;
 import dlsms.wire.v1.PresenceProto;
 import dlsms.wire.v1.Privacy;
 import dlsms.wire.v1.ReportsProto;
+import dlsms.wire.v1.ReservationChangesProto;
 import dlsms.wire.v1.Reservations;
 import dlsms.wire.v1.RoomsProto;
 import dlsms.wire.v1.Seats;
@@ -44,6 +45,7 @@ public final class PublicApi {
                 TermsProto.getDescriptor(),
                 Seats.getDescriptor(),
                 Reservations.getDescriptor(),
+                ReservationChangesProto.getDescriptor(),
                 RoomsProto.getDescriptor(),
                 LoansProto.getDescriptor(),
                 AllocationsProto.getDescriptor(),

@@ -4,6 +4,7 @@ import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
+import dlsms.core.model.ChangeListPreview;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Outcome;
@@ -12,6 +13,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Stay;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.LibraryState;
@@ -178,6 +180,10 @@ public final class Library {
                 this::apply);
         entryListener.accept(new OutboxEntry(new LogPosition(1, commands.size()), now, actor, applied.events()));
         return applied.outcome();
+    }
+
+    public ChangeListPreview previews(Actor actor, List<ChangeReservations.Change> changes) {
+        return correctRules.preview(state, actor, now, new ChangeReservations(changes));
     }
 
     private void apply(LibraryEvent event) {

@@ -62,7 +62,8 @@ public final class Refusals {
             case MONTH_HAS_ENOUGH, TERM_HAS_ENOUGH -> refusal.rejected(20).retryableFrom(Instant.EPOCH);
             case ONLY_FOR_GROUPS -> refusal.rejected("groups_only", "doctoral");
             case NOT_FOR_GROUP -> refusal.rejected("groups_excluded", "guest");
-            case TOO_FEW_PEOPLE, TOO_MANY_PEOPLE, TOO_FEW_GUESTS, NOT_CONFIRMED_YET -> refusal.rejected(3);
+            case NO_SIMILAR_SEAT, TOO_FEW_PEOPLE, TOO_MANY_PEOPLE, TOO_FEW_GUESTS, NOT_CONFIRMED_YET ->
+                refusal.rejected(3);
             case GUEST_UNKNOWN -> refusal.rejected("guest", "S7");
             case PLACE_NAME_TAKEN -> refusal.rejected("place", "Great Hall");
             case GUEST_BUSY -> refusal.rejected(SLOT);

@@ -19,6 +19,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.OwnFeatureCommand;
@@ -89,6 +90,25 @@ class CommandCodecTest {
                                     2,
                                     true),
                             new LibraryCommand.Cancel(new ReservationId(0)),
+                            new ChangeReservations(
+                                    List.of(
+                                            new ChangeReservations.Cancel(new ReservationId(1)),
+                                            new ChangeReservations.WithdrawNoShow(new ReservationId(2)),
+                                            new ChangeReservations.Edit(
+                                                    new ReservationId(3),
+                                                    Optional.of(SEAT),
+                                                    false,
+                                                    Optional.of(Instant.EPOCH),
+                                                    Optional.empty(),
+                                                    true),
+                                            new ChangeReservations.Edit(
+                                                    new ReservationId(4),
+                                                    Optional.empty(),
+                                                    true,
+                                                    Optional.empty(),
+                                                    Optional.of(NOON),
+                                                    false)),
+                                    "00112233aabbccdd"),
                             new LibraryCommand.JoinWaitlist(USER, Optional.of(SEAT), "", Optional.of(Instant.EPOCH)),
                             new LibraryCommand.JoinWaitlist(USER, Optional.empty(), "Main", Optional.empty()),
                             new LibraryCommand.Notify(SEAT, "free\nnow"),

@@ -21,18 +21,39 @@ final class LiveReservations {
     private static final int RECENT_DETAILS_MAX = 251;
 
     private final long noShowGraceMicros;
-    private final NumberMap<LiveReservation> byId = new NumberMap<>();
-    private final ReservationsBySeat bySeat = new ReservationsBySeat();
-    private final NumberMap<LiveReservation> byUser = new NumberMap<>();
-    private final NumberMap<LiveReservation> openByDeadline = new NumberMap<>();
-    private final NumberMap<LiveReservation> completedByEnd = new NumberMap<>();
-    private final NumberMap<LiveReservation> awaitingUser = new NumberMap<>();
-    private final NumberMap<LiveReservation> earlyCheckInsBySeat = new NumberMap<>();
-    private final PartyIndex parties = new PartyIndex();
+    private final NumberMap<LiveReservation> byId;
+    private final ReservationsBySeat bySeat;
+    private final NumberMap<LiveReservation> byUser;
+    private final NumberMap<LiveReservation> openByDeadline;
+    private final NumberMap<LiveReservation> completedByEnd;
+    private final NumberMap<LiveReservation> awaitingUser;
+    private final NumberMap<LiveReservation> earlyCheckInsBySeat;
+    private final PartyIndex parties;
     private final ReservationDetails[] recentDetails = new ReservationDetails[RECENT_DETAILS_MAX]; // by hash code
 
     LiveReservations(Policy policy) {
         this.noShowGraceMicros = policy.noShowGrace().toNanos() / 1_000;
+        this.bySeat = new ReservationsBySeat(Optional.empty());
+        this.parties = new PartyIndex();
+        this.byId = new NumberMap<>();
+        this.byUser = new NumberMap<>();
+        this.openByDeadline = new NumberMap<>();
+        this.completedByEnd = new NumberMap<>();
+        this.awaitingUser = new NumberMap<>();
+        this.earlyCheckInsBySeat = new NumberMap<>();
+    }
+
+    /** Creates the copy for a {@link StateDraft}. */
+    LiveReservations(LiveReservations original) {
+        this.noShowGraceMicros = original.noShowGraceMicros;
+        this.bySeat = new ReservationsBySeat(Optional.of(original.bySeat));
+        this.parties = new PartyIndex(original.parties);
+        this.byId = new NumberMap<>(original.byId);
+        this.byUser = new NumberMap<>(original.byUser);
+        this.openByDeadline = new NumberMap<>(original.openByDeadline);
+        this.completedByEnd = new NumberMap<>(original.completedByEnd);
+        this.awaitingUser = new NumberMap<>(original.awaitingUser);
+        this.earlyCheckInsBySeat = new NumberMap<>(original.earlyCheckInsBySeat);
     }
 
     /** Returns an equal instance that a recent reservation has, or else the given one. */

@@ -17,8 +17,18 @@ final class NumberMap<V> {
     private static final int RUN_SIZE_MAX = 128;
 
     // The runs, each keyed by its first key. A run keeps that key even if its first entry is removed. No run is empty.
-    private final SortedArray<SortedArray<V>> runs = new SortedArray<>();
+    private final SortedArray<SortedArray<V>> runs;
     private int size;
+
+    NumberMap() {
+        this.runs = new SortedArray<>();
+    }
+
+    /** Creates a map for a {@link StateDraft}. It shares each run with the original until it changes that run. */
+    NumberMap(NumberMap<V> original) {
+        this.runs = original.runs.copy();
+        this.size = original.size;
+    }
 
     int size() {
         return size;
@@ -52,7 +62,7 @@ final class NumberMap<V> {
             runIndex = 0;
             runs.setKey(0, number, id);
         }
-        SortedArray<V> run = runs.value(runIndex);
+        SortedArray<V> run = runForUpdate(runIndex);
         int index = run.floorIndex(number, id);
         if (run.hasKeyAt(index, number, id)) {
             throw new IllegalStateException("key " + number + ", " + id + " is taken by " + run.value(index));
@@ -71,7 +81,7 @@ final class NumberMap<V> {
         if (runIndex < 0) {
             return;
         }
-        SortedArray<V> run = runs.value(runIndex);
+        SortedArray<V> run = runForUpdate(runIndex);
         int index = run.floorIndex(number, id);
         if (run.hasKeyAt(index, number, id)) {
             run.remove(index);
@@ -80,6 +90,13 @@ final class NumberMap<V> {
                 runs.remove(runIndex);
             }
         }
+    }
+
+    private SortedArray<V> runForUpdate(int runIndex) {
+        if (runs.isCopy() && !runs.value(runIndex).isCopy()) {
+            runs.setValue(runIndex, runs.value(runIndex).copy());
+        }
+        return runs.value(runIndex);
     }
 
     /** Returns at most {@code max} values with numbers from {@code first} to {@code last}, both included, in order. */

@@ -10,9 +10,22 @@ import java.util.stream.Stream;
 /** An index of the reservations that have guests or await approval. Not thread-safe. */
 public final class PartyIndex {
 
-    private final NumberMap<LiveReservation> byGuest = new NumberMap<>();
-    private final NumberMap<LiveReservation> completedByGuest = new NumberMap<>();
-    private final NumberMap<LiveReservation> byApprovalDeadline = new NumberMap<>();
+    private final NumberMap<LiveReservation> byGuest;
+    private final NumberMap<LiveReservation> completedByGuest;
+    private final NumberMap<LiveReservation> byApprovalDeadline;
+
+    PartyIndex() {
+        this.byGuest = new NumberMap<>();
+        this.completedByGuest = new NumberMap<>();
+        this.byApprovalDeadline = new NumberMap<>();
+    }
+
+    /** Creates the copy for a {@link StateDraft}. */
+    PartyIndex(PartyIndex original) {
+        this.byGuest = new NumberMap<>(original.byGuest);
+        this.completedByGuest = new NumberMap<>(original.completedByGuest);
+        this.byApprovalDeadline = new NumberMap<>(original.byApprovalDeadline);
+    }
 
     void add(LiveReservation live) {
         live.party()

@@ -12,7 +12,13 @@ final class ReservationsBySeat {
     private final NumberMap<SeatEntry> seats = new NumberMap<>();
     private final TreeSet<SeatId> changedSeats = new TreeSet<>();
     private final QuarterHourIndex quarterHourIndex = new QuarterHourIndex(this::of);
+    private final Optional<ReservationsBySeat> original;
     private Timetable timetable = Timetable.EMPTY;
+
+    /** @param original for a {@link StateDraft}, where to find the seats that it hasn't changed */
+    ReservationsBySeat(Optional<ReservationsBySeat> original) {
+        this.original = original;
+    }
 
     private static final class SeatEntry {
         private SeatReservations reservations = SeatReservations.NONE;
@@ -21,7 +27,10 @@ final class ReservationsBySeat {
 
     SeatReservations of(SeatId seat) {
         Optional<SeatEntry> entry = find(seat);
-        return entry.isPresent() ? entry.get().reservations : SeatReservations.NONE;
+        if (entry.isPresent()) {
+            return entry.get().reservations;
+        }
+        return original.isPresent() ? original.get().of(seat) : SeatReservations.NONE;
     }
 
     /** @throws IllegalStateException if the reservation overlaps another one */
@@ -49,6 +58,7 @@ final class ReservationsBySeat {
     private SeatEntry entryForUpdate(SeatId id) {
         SeatEntry seat = find(id).orElseGet(() -> {
             var added = new SeatEntry();
+            added.reservations = of(id);
             seats.add(id.value(), id.value(), added);
             return added;
         });
@@ -69,6 +79,9 @@ final class ReservationsBySeat {
      * @param scheduleOf returns a seat's schedule, or empty if the seat doesn't exist
      */
     Timetable timetable(Function<SeatId, Optional<SeatSchedule>> scheduleOf) {
+        if (original.isPresent()) {
+            throw new IllegalStateException("a draft has no timetable");
+        }
         if (!changedSeats.isEmpty()) {
             List<SeatSchedule> schedules = changedSeats.stream()
                     .flatMap(id -> scheduleOf.apply(id).stream())

@@ -12,6 +12,20 @@ final class SortedArray<V> {
     private long[] numbers = new long[CAPACITY_MIN];
     private int[] ids = new int[CAPACITY_MIN];
     private final ArrayList<V> values = new ArrayList<>(CAPACITY_MIN);
+    private boolean isCopy;
+
+    SortedArray<V> copy() {
+        var copy = new SortedArray<V>();
+        copy.numbers = numbers.clone();
+        copy.ids = ids.clone();
+        copy.values.addAll(values);
+        copy.isCopy = true;
+        return copy;
+    }
+
+    boolean isCopy() {
+        return isCopy;
+    }
 
     int size() {
         return values.size();
@@ -52,6 +66,10 @@ final class SortedArray<V> {
 
     V value(int index) {
         return values.get(index);
+    }
+
+    void setValue(int index, V value) {
+        values.set(index, value);
     }
 
     /** Inserts an entry at an index, shifting the later entries up by one. */

@@ -24,6 +24,8 @@ public enum Behaviour {
     DEFAULT_BOOKING_LIMITS(Level.SEVEN),
     /** The default time to check in counts from reserving, if that is later than the start. */
     CHECK_IN_FROM_RESERVING(Level.SEVEN),
+    /** One command can change a list of reservations. */
+    CHANGE_LISTS(Level.SEVEN),
     /** A closure of a seat can have no end, and a seat that is closed until further notice keeps the reason. */
     OPEN_ENDED_CLOSURES(Level.SEVEN),
     /** Completed reservations stay in memory until the longest day is over, so that its quota counts them. */

@@ -8,6 +8,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.TermsOfUse;
 import dlsms.core.model.User;
 import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LendingCommand;
 import dlsms.core.model.command.LibraryCommand;
@@ -91,7 +92,7 @@ public final class TermsRules {
             case AllocationCommand.Apply _, LoanCommand.ExtendLoan _ -> true;
             // Users can always use, change and give up what they already have.
             case LibraryCommand.ReservationScoped _, PresenceCommand _, LendingCommand _ -> false;
-            case LibraryCommand.LeaveWaitlist _, DrawCommand.LeaveDraw _ -> false;
+            case ChangeReservations _, LibraryCommand.LeaveWaitlist _, DrawCommand.LeaveDraw _ -> false;
             // These commands process existing waitlist and draw entries. Acceptance was checked when the entries were
             // created.
             case LibraryCommand.Tick _, DrawCommand.ServeDraw _ -> false;

@@ -1,21 +1,15 @@
 package dlsms.core.rules.reservations;
 
-import dlsms.core.hours.Calendar;
-import dlsms.core.hours.SpecialDay;
-import dlsms.core.model.Actor;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeriesPreview;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LibraryCommand.SeatTime;
-import dlsms.core.model.value.Role;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.BookingPath;
-import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
-import dlsms.core.rules.eligibility.Eligibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,14 +71,9 @@ public final class SeriesPreviews {
     /** Returns why a student could not have made the last of these reservations, which staff can. */
     private static Stream<Refusal> overridden(
             RuleContext context, List<Reservation> made, Function<Slot, SeatRequest> requestFor) {
-        if (!context.actor().isStaff()) {
-            return Stream.empty();
-        }
         Reservation last = made.getLast();
-        var asStudent = new RuleContext(context.state(), new Actor(last.user(), Role.STUDENT, ""), context.now());
         SeatRequest request = requestFor.apply(last.slot()).withUncommitted(made.subList(0, made.size() - 1));
-        return Eligibility.listRefusals(asStudent, context.seatOf(last), request)
-                .map(Outcome.Rejected::refusal);
+        return Overrides.of(context, context.seatOf(last), request).map(Outcome.Rejected::refusal);
     }
 
     private static Optional<SeriesPreview.DayHours> hoursThatDoNotFit(RuleContext context, List<SeatTime> items) {
@@ -94,14 +83,7 @@ public final class SeriesPreviews {
                         .checkSlot(item.slot(), context.now())
                         .isEmpty())
                 .flatMap(item -> context.state().seat(item.seat()).map(context::calendar).stream()
-                        .flatMap(calendar -> hoursThatDoNotFit(calendar, item.slot()).stream()))
+                        .flatMap(calendar -> Overrides.hoursThatDoNotFit(calendar, item.slot()).stream()))
                 .findFirst();
-    }
-
-    private static Optional<SeriesPreview.DayHours> hoursThatDoNotFit(Calendar calendar, Slot period) {
-        return OpeningPeriods.firstMisfitDay(calendar, period)
-                .map(day -> new SeriesPreview.DayHours(
-                        calendar.openSpans(day),
-                        calendar.specialDay(day).map(SpecialDay::reason).orElse("")));
     }
 }

@@ -39,6 +39,9 @@ public final class ReplacementSeats {
     /** How many searches of one change consult the floor plan, which takes time for each seat of an area. */
     private static final int FLOOR_PLAN_SEARCHES_MAX = 500;
 
+    /** For a list of changes, up to this many seats are examined one by one. */
+    private static final int UNINDEXED_POOL_SEATS_MAX = 256;
+
     private final RuleContext context;
     private final SeatIndex index;
     private final Calendars calendars;
@@ -47,6 +50,9 @@ public final class ReplacementSeats {
     private final Map<String, List<Pool>> poolsByBranch = new LinkedHashMap<>();
     private final Map<Ranking, List<Pool>> rankedPools = new LinkedHashMap<>();
     private int floorPlanSearchCount;
+    private int restartCount;
+    private BitSet avoidedSeats = new BitSet();
+    private BitSet unindexedSeats = new BitSet();
 
     private record Ranking(Scope area, List<SeatFeature> oldFeatures, List<String> features, int people) {}
 
@@ -85,6 +91,20 @@ public final class ReplacementSeats {
         return new ReplacementSeats(context, context.state().calendars(), Collections.emptyMap())
                 .find(new SeatNeed(
                         reservation, context.seatOf(reservation), context.remainingSlot(reservation.slot())));
+    }
+
+    /**
+     * Forgets what earlier searches have found, because the state is a draft that has changed since.
+     *
+     * @param avoided the seats that the next searches must not return
+     * @param unindexed the seats that may be free although the {@link SeatIndex} has them as reserved
+     * @param searchCount how many searches count towards {@link #FLOOR_PLAN_SEARCHES_MAX}
+     */
+    void restart(BitSet avoided, BitSet unindexed, int searchCount) {
+        avoidedSeats = avoided;
+        unindexedSeats = unindexed;
+        floorPlanSearchCount = searchCount;
+        restartCount += 1;
     }
 
     Optional<Seat> find(SeatNeed need) {
@@ -173,6 +193,7 @@ public final class ReplacementSeats {
                     .forEach(each -> seats.set(each.seat().value()));
         }
         seats.and(pool.seats);
+        seats.andNot(avoidedSeats);
         return seats;
     }
 
@@ -183,9 +204,16 @@ public final class ReplacementSeats {
         }
         Picture.File floorPlan =
                 context.state().places().detailsOf(Scope.of(own)).picture().file();
-        return index.seats(pool.freeSeats())
-                .filter(seat -> isFree(seat, need))
-                .min(Comparator.comparingDouble(seat -> own.distanceTo(seat, floorPlan)));
+        Optional<Seat> best = Optional.empty();
+        double bestDistance = 0;
+        for (Seat seat : index.seats(pool.freeSeats()).toList()) {
+            double distance = own.distanceTo(seat, floorPlan);
+            if ((best.isEmpty() || distance < bestDistance) && isFree(seat, need)) {
+                best = Optional.of(seat);
+                bestDistance = distance;
+            }
+        }
+        return best;
     }
 
     /** Returns the first free seat, and removes the seats before it from the set. */
@@ -231,6 +259,8 @@ public final class ReplacementSeats {
 
         // The latest period that was asked for, and what is known about it.
         private Optional<Slot> period = Optional.empty();
+        private int restartCountOfPeriod;
+        private boolean skipsIndex;
         private boolean isOpen;
         private boolean keepsItsHours;
         private Optional<BitSet> freeSeats = Optional.empty();
@@ -244,8 +274,13 @@ public final class ReplacementSeats {
         /** Staff can reserve outside the opening hours. Such a reservation can still move within its area. */
         boolean isOpenFor(SeatNeed need) {
             Slot slot = need.slot();
-            if (!period.equals(Optional.of(slot))) {
+            if (!period.equals(Optional.of(slot)) || restartCountOfPeriod != restartCount) {
+                restartCountOfPeriod = restartCount;
                 period = Optional.of(slot);
+                // Indexing a day visits every seat. A list has few changes a day, which mostly stay in their area.
+                skipsIndex = restartCount > 0
+                        && sample.area().equals(need.seat().area())
+                        && seats.cardinality() <= UNINDEXED_POOL_SEATS_MAX;
                 boolean isClosed = sample.isClosed(slot);
                 isOpen = !isClosed && hours.isOpen(slot.start(), slot.end());
                 keepsItsHours = !isClosed && (isOpen || !Displacement.becomesClosed(oldHours, hours, slot));
@@ -257,7 +292,13 @@ public final class ReplacementSeats {
         /** Returns the seats that may be free in the period of the latest {@link #isOpenFor}. */
         BitSet freeSeats() {
             if (freeSeats.isEmpty()) {
-                BitSet free = index.filterPossiblyFree(seats, period.orElseThrow());
+                BitSet free =
+                        skipsIndex ? (BitSet) seats.clone() : index.filterPossiblyFree(seats, period.orElseThrow());
+                if (unindexedSeats.intersects(seats)) {
+                    free.or(unindexedSeats);
+                    free.and(seats);
+                }
+                free.andNot(avoidedSeats);
                 assignments.removeAssigned(free, period.orElseThrow());
                 freeSeats = Optional.of(free);
             }

@@ -8,13 +8,18 @@ import dlsms.core.model.value.MessageChannel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Decides which queued messages are sent as one. The queue has a message for each notice, so that each is checked,
  * replaced and recorded as sent by itself. An email has all that one log entry has done to its reader. A push
- * notification has room for one text only, so it combines just the dates of a series. Webhooks get each notice.
+ * notification has room for one text only, so it combines just one of the {@link #parts}. Webhooks get each notice.
  */
 final class MessageGroups {
+
+    /** More reservations than this with the same news are listed like a series, without buttons of their own. */
+    private static final int SEPARATE_PARTS_MAX = 3;
 
     private MessageGroups() {}
 
@@ -23,16 +28,22 @@ final class MessageGroups {
         if (message.channel() == MessageChannel.WEBHOOK) {
             return List.of(message);
         }
-        return queue.queuedFor(message.notice().user())
+        List<QueuedMessage> ofAction = queue.queuedFor(message.notice().user())
                 .filter(other -> other.id().equals(message.id()) || belongTogether(message, other))
                 .toList();
+        if (message.channel() == MessageChannel.MAIL) {
+            return ofAction;
+        }
+        return parts(ofAction).stream()
+                .filter(part -> part.contains(message))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static boolean belongTogether(QueuedMessage one, QueuedMessage other) {
         return one.channel() == other.channel()
                 && one.target().equals(other.target())
-                && isSameAction(one.notice(), other.notice())
-                && (one.channel() == MessageChannel.MAIL || areDatesOfOneText(one.notice(), other.notice()));
+                && isSameAction(one.notice(), other.notice());
     }
 
     /** A reminder has the position at which it was found due, so it may share the index of an entry. */
@@ -45,7 +56,7 @@ final class MessageGroups {
 
     /**
      * Divides a group into the parts of its text, the most urgent first. A part is one message, or the same news about
-     * several dates of a series, the earliest first.
+     * several dates of a series or about many reservations, the earliest first.
      */
     static List<List<QueuedMessage>> parts(List<QueuedMessage> group) {
         List<List<QueuedMessage>> parts = new ArrayList<>();
@@ -53,9 +64,12 @@ final class MessageGroups {
                 .sorted(Comparator.comparing(QueuedMessage::readBy)
                         .thenComparing(message -> message.notice().id()))
                 .toList();
+        Map<PersonalNotice.Kind, Long> counts = group.stream()
+                .collect(Collectors.groupingBy(each -> each.notice().kind(), Collectors.counting()));
         for (QueuedMessage message : byUrgency) {
+            boolean isOneOfMany = counts.get(message.notice().kind()) > SEPARATE_PARTS_MAX;
             parts.stream()
-                    .filter(part -> areDatesOfOneText(part.getFirst().notice(), message.notice()))
+                    .filter(part -> areDatesOfOneText(part.getFirst().notice(), message.notice(), isOneOfMany))
                     .findFirst()
                     .ifPresentOrElse(part -> part.add(message), () -> parts.add(new ArrayList<>(List.of(message))));
         }
@@ -65,12 +79,13 @@ final class MessageGroups {
     }
 
     /** A request keeps its own text and buttons, which already cover its series. */
-    private static boolean areDatesOfOneText(PersonalNotice one, PersonalNotice other) {
+    private static boolean areDatesOfOneText(PersonalNotice one, PersonalNotice other, boolean areOfMany) {
         return one.kind() == other.kind()
                 && one.reason().equals(other.reason())
                 && !ReadingDeadlines.needsAnswer(one)
                 && one.reservation()
-                        .flatMap(date -> other.reservation().filter(date::isInSeriesWith))
+                        .flatMap(date ->
+                                other.reservation().filter(another -> areOfMany || date.isInSeriesWith(another)))
                         .isPresent();
     }
 }

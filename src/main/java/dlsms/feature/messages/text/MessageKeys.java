@@ -176,6 +176,7 @@ final class MessageKeys {
         PersonalNotice notice = content.notice();
         String key = switch (notice.kind()) {
             case OFFER_OVER -> "advice-entry-ended";
+            case NO_SHOW_WITHDRAWN -> "advice-not-restored";
             case MOVED -> isRelocation(notice) ? "advice-relocated" : "advice";
             case CANCELLED -> stillCounts(notice) ? "advice-counted" : "advice";
             default -> "advice";

@@ -82,7 +82,7 @@ export function noticeText(notice, seatValues) {
     case 'SEAT_RESTORED':
       return say('news.seat-restored', { ...seatValues, when });
     case 'NO_SHOW_WITHDRAWN':
-      return say('news.no-show-withdrawn', { ...seatValues, when });
+      return say('news.no-show-removed', { ...seatValues, when }) + reasonSuffix;
     case 'PAUSE_LIFTED':
       return say('news.suspension-lifted') + reasonSuffix;
     case 'BLOCKED':
