@@ -181,6 +181,7 @@ class SheetReaderTest {
     @Test
     void unreadableFileIsRejectedWithAnExplanation() {
         assertThat(why(bytes("a,b\n1,2\n"))).contains("there is no column 'id'");
+        assertThat(why(bytes("id,name\n1,A\0nn\n"))).contains("binary data", "damaged");
         assertThat(why(new byte[0])).contains("the file is empty");
         assertThat(why(new byte[] {(byte) 0xD0, (byte) 0xCF, 0x11})).contains("old Excel");
         assertThat(why(new byte[] {'P', 'K', 3, 4, 9, 9})).contains("damaged");

@@ -33,8 +33,8 @@ public record TextFile(byte[] bytes, int start, Charset charset) {
     /** How a PDF file begins. Unlike other documents and pictures, it may have no NUL. */
     private static final byte[] PDF_SIGNATURE = "%PDF-".getBytes(StandardCharsets.US_ASCII);
 
-    private static final String NOT_TEXT_MESSAGE = "this is not a text file, but a PDF, a picture or other binary data,"
-            + " which can't be imported: use the spreadsheet or calendar file itself";
+    private static final String NOT_TEXT_MESSAGE = "this is not a text file: it is a PDF, a picture or other binary"
+            + " data, or it is damaged. Open the original, and save or export it in a format that can be imported";
 
     /** The file can't be read as text in its encoding. The message is for the user. */
     public static final class UndecodableException extends IOException {
