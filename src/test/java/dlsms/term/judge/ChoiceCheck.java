@@ -131,13 +131,22 @@ final class ChoiceCheck {
         int stated = given.party().people();
         return step.changes(Reservation.class).stream()
                 .map(Step.Change::record)
-                .filter(old -> old.stayId().equals(given.stayId()) && !old.id().equals(given.id()))
+                .filter(old -> isReplacedBy(old, given))
                 .map(old -> observations.seat(old.seat()).details().people())
                 .findFirst()
                 .map(capacity -> stated == 1 || observations.excuses(Exemption.SMALL_SEAT_BY_STAFF, capacity < stated)
                         ? capacity
                         : stated)
                 .orElse(stated);
+    }
+
+    /** If a closure takes only the later part of a stay, that part becomes a stay of its own. */
+    private static boolean isReplacedBy(Reservation old, Reservation given) {
+        return old.stayId().equals(given.stayId())
+                ? !old.id().equals(given.id())
+                : given.details().interrupted()
+                        && old.user().equals(given.user())
+                        && old.slot().end().equals(given.slot().start());
     }
 
     private void checkSeat(String how, UserId user, Seat seat, Slot slot, SeatRequirements needs) {
