@@ -14,6 +14,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.storage.Outbox;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
@@ -112,6 +113,7 @@ public final class PersonalNotices {
     private static Optional<PersonalNotice> noticeForMessagesOnly(OutboxEntry entry, LibraryEvent event, NoticeId id) {
         return event.recordChange()
                 .flatMap(changed -> offerExpiredNotice(entry, changed, id)
+                        .or(() -> extendedOfferNotice(entry, changed, id))
                         .or(() -> ownActionNotice(entry, changed, id))
                         .or(() -> changedStepNotice(entry, changed, id)));
     }
@@ -122,7 +124,7 @@ public final class PersonalNotices {
             case LibraryEvent.WaiterNotified notified ->
                 withdrawnOffers.contains(notified.entry())
                         ? Optional.empty()
-                        : Optional.of(seatFreeNotice(entry, notified, id));
+                        : Optional.of(seatFreeNotice(entry, notified.entry(), notified.seat(), notified.message(), id));
             case LibraryEvent.Changed changed
             when changed.record() instanceof Reservation reservation ->
                 reservationNoticeKind(
@@ -223,19 +225,28 @@ public final class PersonalNotices {
         return cause == Cause.DRAW_SKIPPED || cause == Cause.DRAW_DAY_HAS_ENTRY;
     }
 
-    private static PersonalNotice seatFreeNotice(OutboxEntry entry, LibraryEvent.WaiterNotified notified, NoticeId id) {
+    private static PersonalNotice seatFreeNotice(
+            OutboxEntry entry, WaitlistEntry waiting, SeatId seat, String message, NoticeId id) {
         return new PersonalNotice(
                 id,
-                notified.entry().user(),
+                waiting.user(),
                 PersonalNotice.Kind.SEAT_FREE,
                 entry.stamp(),
                 Optional.empty(),
-                Optional.of(notified.seat()),
+                Optional.of(seat),
                 Optional.empty(),
-                Optional.of(notified.entry().created()),
-                notified.message(),
+                Optional.of(waiting.created()),
+                message,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** Repeats an offer that an outage has extended, so that its user learns the new deadline. */
+    private static Optional<PersonalNotice> extendedOfferNotice(
+            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
+        return changed.cause() == Cause.OFFER_EXTENDED && changed.record() instanceof WaitlistEntry waiting
+                ? waiting.offer().map(offer -> seatFreeNotice(entry, waiting, offer.seat(), "", id))
+                : Optional.empty();
     }
 
     /** Returns the notice that a lent seat is closed. Relies on the seat's event preceding the events of its loans. */

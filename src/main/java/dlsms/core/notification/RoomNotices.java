@@ -47,7 +47,7 @@ final class RoomNotices {
         roomChanges.forEach(collector::addChanges);
         roomChanges.forEach(collector::addApprovalRequest);
         if (isForMessages) {
-            roomChanges.forEach(collector::addEarlierDeadline);
+            roomChanges.forEach(collector::addChangedDeadline);
             roomChanges.forEach(collector::addOwnAnswer);
         }
         return collector.notices;
@@ -169,14 +169,18 @@ final class RoomNotices {
                 .anyMatch(other -> other.isInSeriesWith(room) && other.seat().equals(room.seat()));
     }
 
-    /** An approved room is held only until its check-in deadline, which can be before the one in the invitation. */
-    private void addEarlierDeadline(LibraryEvent.Changed changed) {
+    /**
+     * An outage postpones the deadline in the invitation. An approval can bring it forward, because an approved room is
+     * held only until its check-in deadline.
+     */
+    private void addChangedDeadline(LibraryEvent.Changed changed) {
         var after = (Reservation) changed.record();
-        if (changed.cause() != Cause.APPROVED || after.party().confirmBy().isEmpty()) {
+        if (changed.cause() != Cause.APPROVED && changed.cause() != Cause.DEADLINE_EXTENDED
+                || after.party().confirmBy().isEmpty()) {
             return;
         }
-        if (confirmationDeadline(after)
-                .isBefore(confirmationDeadline((Reservation) changed.before().orElseThrow()))) {
+        if (!confirmationDeadline(after)
+                .equals(confirmationDeadline((Reservation) changed.before().orElseThrow()))) {
             addNotices(
                     expectedGuests(after).stream()
                             .filter(after.party()::awaitsAnswerOf)

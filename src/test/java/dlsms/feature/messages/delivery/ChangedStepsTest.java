@@ -186,6 +186,31 @@ class ChangedStepsTest {
     }
 
     @Test
+    void offerThatAnOutageExtendsIsSentAgain() {
+        campus.sets("{hold_minutes: 10}");
+        Reservation taken = accepted(campus.ben.reserves(DESK, campus.from("14:00", "16:00")));
+        ann.waitsFor(DESK, campus.from("14:00", "16:00"));
+        campus.ben.cancels(taken);
+
+        campus.library.outage(Duration.ofHours(1));
+        campus.library.tick();
+
+        assertThat(mailbox.text(ann, Kind.SEAT_FREE)).contains("Accept by 09:15");
+    }
+
+    @Test
+    void guestLearnsTheDeadlineThatAnOutagePostpones() {
+        campus.sets("{confirmations_min: 1, confirm_minutes: 10}");
+        accepted(ann.reserves(ROOM, campus.from("14:00", "16:00"), campus.ben));
+
+        campus.library.outage(Duration.ofHours(1));
+        campus.library.tick();
+
+        assertThat(mailbox.text(campus.ben, CHANGED)).contains("confirm by 09:15");
+        assertThat(mailbox.buttons(campus.ben, CHANGED)).contains("Confirm");
+    }
+
+    @Test
     void deadlineThatLongerHoursBringForwardIsTold() {
         opensAt(11);
         campus.library.does(new LibraryCommand.Reserve(ann.id(), DESK, campus.from("10:00", "14:00")));
