@@ -26,6 +26,11 @@ test('repeated and skipped local times resolve as on the server, east and west o
   assert.equal(toInstant('2026-03-08', '02:30').toJSON(), '2026-03-08T07:30:00.000Z');
 });
 
+test('a period without a length is shown as its start', () => {
+  const start = '2026-03-09T09:00:00Z';
+  assert.equal(times.formatDatedPeriod(start, start), times.formatDayAndTime(new Date(start)));
+});
+
 test('a period in the skipped hour keeps its length', () => {
   const ends = ['2026-03-28', '2026-03-29'].map((day) =>
     isoTime(times.endAfter(toInstant(day, '02:00'), toInstant(day, '03:00'), 3_600_000)),

@@ -261,11 +261,13 @@ export function formatEnd(until, from = libraryNow()) {
 export const formatPeriod = (from, until) => `${formatTimeOrDate(from)} – ${formatEnd(until, from)}`;
 
 /**
- * Formats a period from the API, always with its first day.
+ * Formats a period from the API, always with its first day. A wait without an end has only its start.
  * @param {string | undefined} start @param {string | undefined} end
  */
 export const formatDatedPeriod = (start, end) =>
-  `${formatDayAndTime(parseTime(start))} – ${formatEnd(parseTime(end), parseTime(start))}`;
+  start === end
+    ? formatDayAndTime(parseTime(start))
+    : `${formatDayAndTime(parseTime(start))} – ${formatEnd(parseTime(end), parseTime(start))}`;
 
 /**
  * Formats the time remaining until `moment`.

@@ -51,7 +51,7 @@ export function noticeText(notice, seatValues) {
     case 'WAIT_ENDED':
       return (notice.seat_id ? say('news.wait-ended-seat', seatValues) : say('news.wait-no-match')) + reasonSuffix;
     case 'WAIT_EXPIRED':
-      return say('news.wait-expired', { when: notice.start_time === notice.end_time ? from : when });
+      return say('news.wait-expired', { when });
     case 'OFFER_TIME_OVER':
       return say('news.offer-time-over', seatValues);
     case 'WAIT_SEAT_CLOSED': {
