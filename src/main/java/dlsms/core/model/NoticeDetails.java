@@ -10,7 +10,7 @@ import java.util.Optional;
  *     say about that
  * @param guest the guest who has declined, with the answer that they had given before
  * @param formerPeople how many people an awaited seat took before it changed; 0 in other notices
- * @param isReservedAgain true if the reservation is over, and the user has a new one for that seat and time. It is set
+ * @param isReservedAgain true if the reservation is over, and the user has a newer one for that time. It is set
  *     when the message is sent, and is not stored
  */
 public record NoticeDetails(

@@ -47,14 +47,20 @@ public final class ActionLinks {
             case RESERVED, OWN_RESERVED, CHECK_IN_SOON -> reservationLinks(notice, Action.CHECK_IN, Action.GIVE_BACK);
             case MEETING_SOON -> reservationLinks(notice, Action.CHECK_IN);
             case NEXT_STEP_CHANGED ->
-                notice.reservation().stream().anyMatch(room -> room.party().awaitsAnswerOf(notice.user()))
-                        ? reservationLinks(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION)
-                        : reservationLinks(notice, Action.CHECK_IN);
+                awaitsAnswer(notice) ? invitationLinks(notice) : reservationLinks(notice, Action.CHECK_IN);
+            case MEETING_CHANGED -> awaitsAnswer(notice) ? invitationLinks(notice) : List.of();
             case ENDS_SOON -> reservationLinks(notice, Action.STAY_LONGER);
-            case INVITED, MEETING_MOVED ->
-                reservationLinks(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
+            case INVITED, MEETING_MOVED -> invitationLinks(notice);
             default -> List.of();
         };
+    }
+
+    private static boolean awaitsAnswer(PersonalNotice notice) {
+        return notice.reservation().stream().anyMatch(room -> room.party().awaitsAnswerOf(notice.user()));
+    }
+
+    private static List<ActionLink> invitationLinks(PersonalNotice notice) {
+        return reservationLinks(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
     }
 
     /** The links outlast the offered period, because a deadline can be postponed, and an offer becomes a stay. */

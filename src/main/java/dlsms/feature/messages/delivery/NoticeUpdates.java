@@ -65,15 +65,14 @@ final class NoticeUpdates {
                 .orElse(notice);
     }
 
-    /** Marks the end of a reservation that the reader could mistake for their new one of the same seat and time. */
+    /** Marks the end of a reservation that the reader could mistake for their newer one at the same time. */
     PersonalNotice markIfReservedAgain(PersonalNotice notice) {
         boolean isReservedAgain = notice.reservation()
                 .filter(ended -> !ended.status().isOpen())
                 .filter(ended -> state.reservationsOf(ended.user()).stream()
                         .anyMatch(next -> next.status().isOpen()
                                 && next.isExpecting(notice.user())
-                                && !next.stayId().equals(ended.stayId())
-                                && next.seat().equals(ended.seat())
+                                && next.stayId().compareTo(ended.id()) > 0
                                 && next.slot().overlaps(notice.period().orElse(ended.slot()))))
                 .isPresent();
         return isReservedAgain ? notice.with(notice.details().asReservedAgain()) : notice;

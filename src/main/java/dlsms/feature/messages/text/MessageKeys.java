@@ -23,9 +23,6 @@ final class MessageKeys {
                 && content.nextStep().kind() == NextStep.Kind.CONFIRM) {
             return List.of("MEETING_MOVED.subject"); // the kind's own subject is about checking in
         }
-        if (notice.details().isReservedAgain()) {
-            return List.of("reserved-again.subject");
-        }
         if (isUnansweredUpdate(notice)) {
             return List.of("INVITED.subject");
         }

@@ -63,10 +63,15 @@ public record MessageText(Language language, String subject, String advice, Stri
 
     static String subject(MessageContent content, Map<String, String> values) {
         MessageFormatter formatter = formatterFor(content);
-        return MessageKeys.subjects(content).stream()
+        String subject = MessageKeys.subjects(content).stream()
                 .flatMap(key -> format(formatter, key, values).stream())
                 .findFirst()
                 .orElseGet(() -> formatter.format("other", values).orElseThrow());
+        return content.notice().details().isReservedAgain()
+                ? formatter
+                        .format("reserved-again.subject", Map.of("subject", subject))
+                        .orElseThrow()
+                : subject;
     }
 
     private static String formatNextStep(

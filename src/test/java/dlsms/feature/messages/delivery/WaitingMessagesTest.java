@@ -87,7 +87,7 @@ class WaitingMessagesTest {
     }
 
     @Test
-    void cancellationRemovesItsCalendarEntryAndSaysThatANewReservationOfTheSeatIsValid() {
+    void cancellationRemovesItsCalendarEntryAndSaysThatItDoesNotAffectANewerReservation() {
         var calendar = new CalendarApp();
         mailbox.setListener(email -> CalendarUpdate.allOf(email)
                 .forEach(update -> calendar.apply(update.toCalendarFile("seats@uni.example", "ann@uni.example"))));
@@ -100,8 +100,8 @@ class WaitingMessagesTest {
 
         assertThat(sentTo(ann)).containsExactlyInAnyOrder(Kind.CANCELLED, Kind.OWN_RESERVED);
         assertThat(mailbox.text(ann, Kind.CANCELLED))
-                .startsWith("An earlier reservation for seat 1 no longer applies")
-                .contains("Your newer reservation there is still valid.");
+                .startsWith("About an earlier reservation: Your reservation for seat 1 is cancelled")
+                .contains("This doesn’t affect your newer reservation for that time.");
         assertThat(calendar.entries()).hasSize(1);
     }
 
@@ -116,8 +116,32 @@ class WaitingMessagesTest {
 
         assertThat(sentTo(ann)).contains(Kind.NO_SHOW);
         assertThat(mailbox.text(ann, Kind.NO_SHOW))
-                .contains("counts as a no-show", "Your newer reservation there is still valid.")
-                .doesNotContain("has been released");
+                .contains("counts as a no-show", "This doesn’t affect your newer reservation for that time.")
+                .startsWith("About an earlier reservation: Seat 1 has been released");
+    }
+
+    @Test
+    void refusalOfARoomThatIsRequestedAgainStillSaysThatItWasDeclined() {
+        campus.sets("{approval_hours: 2}");
+        Reservation room = accepted(ann.reservesFor(2, ROOM, afternoon));
+        mailbox.hold();
+        campus.decides(room, false);
+
+        accepted(ann.reservesFor(2, ROOM, afternoon));
+
+        assertThat(sentTo(ann)).contains(Kind.APPROVAL_REFUSED);
+        assertThat(mailbox.text(ann, Kind.APPROVAL_REFUSED))
+                .contains("About an earlier reservation", "has been declined")
+                .doesNotContain("valid");
+    }
+
+    @Test
+    void guestWhoHasNotAnsweredGetsTheButtonsWithANewEnd() {
+        Reservation room = accepted(ann.reserves(ROOM, afternoon, ben));
+
+        ann.changesEnd(room, campus.at("15:00"));
+
+        assertThat(mailbox.buttons(ben, Kind.MEETING_CHANGED)).contains("Confirm", "Decline");
     }
 
     @Test
@@ -162,7 +186,7 @@ class WaitingMessagesTest {
         campus.library.does(new LibraryCommand.Cancel(unmoved.id()));
 
         assertThat(sentTo(ann)).containsExactly(Kind.CANCELLED);
-        assertThat(mailbox.text(ann, Kind.CANCELLED)).contains("you may know it with another seat");
+        assertThat(mailbox.text(ann, Kind.CANCELLED)).contains("may have named another seat");
         assertThat(mailbox.text(ben, Kind.CANCELLED)).doesNotContain("another seat, day");
     }
 
