@@ -2,10 +2,10 @@ package dlsms.feature.reservations;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.Actor;
-import dlsms.core.model.ChangeListPreview;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
+import dlsms.core.model.command.ChangeListPreview;
 import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.ReservationId;

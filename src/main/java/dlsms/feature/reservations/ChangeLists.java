@@ -1,10 +1,10 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.model.Actor;
-import dlsms.core.model.ChangeListPreview;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
+import dlsms.core.model.command.ChangeListPreview;
 import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;

@@ -1,7 +1,7 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.model.ChangeListPreview;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.command.ChangeListPreview;
 import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Behaviour;
@@ -12,7 +12,7 @@ import dlsms.service.FailureException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Keeps the desk working until the cluster has {@link Behaviour.CHANGE_LISTS}, by sending one change as one command. */
+/** Sends a list with one change as an older command, until the cluster has {@link Behaviour#CHANGE_LISTS}. */
 final class SingleChanges {
 
     private SingleChanges() {}

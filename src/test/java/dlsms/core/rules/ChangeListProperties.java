@@ -3,9 +3,9 @@ package dlsms.core.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Actor;
-import dlsms.core.model.ChangeListPreview;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.command.ChangeListPreview;
 import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.ChangeReservations.Change;
 import dlsms.core.model.value.Behaviour;

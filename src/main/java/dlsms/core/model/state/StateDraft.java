@@ -13,8 +13,8 @@ import java.util.TreeMap;
  * The state as it would be after some changes to reservations. It copies only what these change, and never writes to
  * the original. It is valid until the original changes. Not thread-safe.
  *
- * <p>Three views still show the original: {@link LibraryState#seatIndex}, {@link LibraryState#accounts} and the searches
- * for an account by anything but its number. A draft has no {@link LibraryState#timetable}.
+ * <p>Three views still show the original: {@link LibraryState#seatIndex}, {@link LibraryState#accounts} and the
+ * searches for an account by anything but its number. A draft has no {@link LibraryState#timetable}.
  */
 public final class StateDraft {
 

@@ -2,12 +2,12 @@ package dlsms.core.rules.reservations;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.Actor;
-import dlsms.core.model.ChangeListPreview;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
+import dlsms.core.model.command.ChangeListPreview;
 import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.StateDraft;
@@ -29,8 +29,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides a list of changes to reservations. Each change follows the rule of its single command, on a {@link StateDraft}
- * that has the allowed changes before it. A refused change leaves no trace, so leaving it out changes no other result.
+ * Decides a list of changes to reservations. Each change follows the rule of its single command, on a
+ * {@link StateDraft} that has the allowed changes before it. A refused change leaves no trace, so leaving it out
+ * changes no other result.
  *
  * <p>The list is one decision, so the waitlist is offered only the time that is free after its last change.
  */

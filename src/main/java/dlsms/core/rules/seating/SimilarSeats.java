@@ -11,8 +11,8 @@ import java.util.Collections;
 import java.util.Optional;
 
 /**
- * Chooses {@linkplain ReplacementSeats replacement seats} for a list of changes, one change at a time. Staff move people
- * because something is wrong with their seats, so nobody gets a seat that an earlier change has moved somebody from.
+ * Chooses {@linkplain ReplacementSeats replacement seats} for a list of changes, one change at a time. Staff move
+ * people because something is wrong with their seats, so nobody gets a seat that an earlier such move has left.
  */
 public final class SimilarSeats {
 

@@ -7,8 +7,10 @@ import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MessageChannel;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +22,15 @@ final class MessageGroups {
 
     /** More reservations than this with the same news are listed like a series, without buttons of their own. */
     private static final int SEPARATE_PARTS_MAX = 3;
+
+    /** The news that a list of changes or a closure can bring about many reservations. */
+    private static final Set<PersonalNotice.Kind> LISTED_KINDS = EnumSet.of(
+            PersonalNotice.Kind.CANCELLED,
+            PersonalNotice.Kind.MOVED,
+            PersonalNotice.Kind.CHANGED,
+            PersonalNotice.Kind.NO_SHOW_WITHDRAWN,
+            PersonalNotice.Kind.MEETING_CANCELLED,
+            PersonalNotice.Kind.OWN_CANCELLED);
 
     private MessageGroups() {}
 
@@ -67,7 +78,8 @@ final class MessageGroups {
         Map<PersonalNotice.Kind, Long> counts = group.stream()
                 .collect(Collectors.groupingBy(each -> each.notice().kind(), Collectors.counting()));
         for (QueuedMessage message : byUrgency) {
-            boolean isOneOfMany = counts.get(message.notice().kind()) > SEPARATE_PARTS_MAX;
+            PersonalNotice.Kind kind = message.notice().kind();
+            boolean isOneOfMany = LISTED_KINDS.contains(kind) && counts.get(kind) > SEPARATE_PARTS_MAX;
             parts.stream()
                     .filter(part -> areDatesOfOneText(part.getFirst().notice(), message.notice(), isOneOfMany))
                     .findFirst()

@@ -1,7 +1,11 @@
-package dlsms.core.model;
+package dlsms.core.model.command;
 
 import dlsms.core.hours.OpenSpan;
-import dlsms.core.model.command.ChangeReservations;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeriesPreview;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.StableHash;
 import java.time.Instant;
@@ -70,8 +74,8 @@ public record ChangeListPreview(List<Item> items, List<LibraryEvent> events, Ins
     }
 
     /**
-     * Returns a hash of what is reported about the allowed changes. It omits what differs a moment later although nobody
-     * would call it a change: the numbers of new reservations, and times that depend on the clock.
+     * Returns a hash of what is reported about the allowed changes. It omits what differs a moment later without
+     * anybody's doing: the numbers of new reservations, and times that depend on the clock.
      */
     public String token() {
         var hash = new StableHash();
