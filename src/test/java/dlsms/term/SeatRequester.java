@@ -11,6 +11,7 @@ import dlsms.core.model.SeatPreference;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Changes;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -259,6 +260,16 @@ final class SeatRequester {
                         if (send(move) instanceof Outcome.Changed && dice.chance(50)) {
                             send(new LibraryCommand.Undo(own.id(), Optional.empty()));
                         }
+                    } else if (own.details().series().isPresent() && dice.chance(50)) {
+                        service.sendPreviewed(
+                                person.actor(),
+                                pages.ownReservations().stream()
+                                        .filter(date -> date.isInSeriesWith(own)
+                                                && !date.slot()
+                                                        .start()
+                                                        .isBefore(own.slot().start()))
+                                        .map(Changes::cancel)
+                                        .toList());
                     } else if (send(new LibraryCommand.Cancel(own.id())) instanceof Outcome.Cancelled
                             && dice.chance(50)) {
                         send(new LibraryCommand.Undo(own.id(), Optional.empty()));

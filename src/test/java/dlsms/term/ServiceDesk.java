@@ -4,6 +4,7 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.UserChange;
@@ -11,12 +12,15 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.Changes;
 import dlsms.core.rules.Library;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What staff do with other people's reservations, waitlist entries and no-shows. */
 final class ServiceDesk {
@@ -45,6 +49,8 @@ final class ServiceDesk {
                 new RandomEvent(
                         "check-outs by staff", 3, dice -> cutShort(dice, one -> new LibraryCommand.End(one.id()))),
                 new RandomEvent("shortenings by staff", 3, dice -> cutShort(dice, one -> shortening(one, dice))),
+                new RandomEvent("lists of changes by staff", 10, this::changeSeveral),
+                new RandomEvent("withdrawn no-shows", 3, this::withdrawNoShows),
                 new RandomEvent("notifications by staff", 2, this::notifyWaiter),
                 new RandomEvent("removals from the waitlist", 1, this::removeWaiter),
                 new RandomEvent("forgiven no-shows", 2, this::forgive));
@@ -100,6 +106,37 @@ final class ServiceDesk {
         Slot rest = one.slot().from(service.now());
         return new LibraryCommand.ChangeEnd(
                 one.id(), rest.end().minus(Duration.ofMinutes(rest.length().toMinutes() * dice.between(1, 9) / 10)));
+    }
+
+    /** Ticks some rows of the list, and confirms the preview. */
+    private void changeSeveral(SeededRandom dice) {
+        List<Reservation> all = pages.reservations();
+        List<ChangeReservations.Change> changes = Stream.generate(() -> dice.anyOf(all))
+                .limit(dice.between(1, 4))
+                .flatMap(Optional::stream)
+                .distinct()
+                .map(one -> anyChange(one, dice))
+                .toList();
+        service.sendPreviewed(dice.chance(60) ? Library.STAFF.withReason("New carpet") : Library.STAFF, changes);
+    }
+
+    private ChangeReservations.Change anyChange(Reservation one, SeededRandom dice) {
+        Instant end = one.slot().end().plus(Duration.ofMinutes(dice.oneOf(-30, 30)));
+        return switch (dice.between(1, 3)) {
+            case 1 -> Changes.cancel(one);
+            case 2 -> Changes.toSimilarSeat(one);
+            default -> Changes.toEnd(one, end);
+        };
+    }
+
+    /** Forgives the latest no-shows, as after a train strike. */
+    private void withdrawNoShows(SeededRandom dice) {
+        service.sendPreviewed(
+                Library.STAFF.withReason("Train strike"),
+                service.noShows().reversed().stream()
+                        .limit(dice.between(1, 3))
+                        .map(Changes::withdrawNoShow)
+                        .toList());
     }
 
     private void notifyWaiter(SeededRandom dice) {

@@ -6,6 +6,8 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
@@ -122,6 +124,23 @@ final class SimulatedService {
 
     Outcome send(LibraryCommand byStaff) {
         return send(Library.STAFF, byStaff);
+    }
+
+    /** Previews a list of changes, and then sends it with the preview's token. */
+    void sendPreviewed(Actor actor, List<ChangeReservations.Change> changes) {
+        if (!changes.isEmpty()) {
+            send(
+                    actor,
+                    new ChangeReservations(
+                            changes, library.previews(actor, changes).token()));
+        }
+    }
+
+    /** Returns the missed reservations, oldest first. */
+    List<Reservation> noShows() {
+        return library.reservations().stream()
+                .filter(each -> each.status() == Reservation.Status.NO_SHOW)
+                .toList();
     }
 
     /** Applies a command of the leader's own, which takes no time. */

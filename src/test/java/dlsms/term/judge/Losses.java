@@ -2,6 +2,7 @@ package dlsms.term.judge;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
@@ -136,11 +137,9 @@ final class Losses {
         if (!CUTS.contains(cause) || step.command() instanceof LibraryCommand.AccountScoped) {
             return Optional.empty();
         }
-        boolean isRequested = step.command() instanceof LibraryCommand.ReservationScoped
-                && step.actor().reason().isBlank();
+        boolean isRequested = namesReservations(step) && step.actor().reason().isBlank();
         if (!step.isBy(before.user()) && !observations.excuses(Exemption.ENDED_ON_REQUEST, isRequested)) {
-            return Optional.of(
-                    step.command() instanceof LibraryCommand.ReservationScoped ? Kind.ENDED_BY_STAFF : Kind.CLOSED);
+            return Optional.of(namesReservations(step) ? Kind.ENDED_BY_STAFF : Kind.CLOSED);
         }
         Slot stay = before.staySlot();
         boolean isUnusable = cause != Cause.SHORTENED
@@ -153,6 +152,11 @@ final class Losses {
                 && !observations.excuses(
                         Exemption.GIVEN_BACK_LATE, 2 * step.remainder(stay).lengthMicros() < stay.lengthMicros());
         return isUnusable ? Optional.of(Kind.UNUSABLE) : Optional.empty();
+    }
+
+    private static boolean namesReservations(Step step) {
+        return step.command() instanceof LibraryCommand.ReservationScoped
+                || step.command() instanceof ChangeReservations;
     }
 
     /** Returns whether this end would give a stay all its lost time back. */
