@@ -11,13 +11,14 @@ import { dismissDialog } from '../common/desk.js';
  * @property {{id: number, name: string} | undefined} person
  * @property {string} status the API's name of a status, or empty for any
  * @property {number} series the number of a series, or 0 for any
+ * @property {boolean} isByPerson whether to show totals instead of the reservations
  */
 
 /** The value of `area` for all libraries in which the user works. An area's name can't be a space. */
 export const allLibraries = ' ';
 
 /** @type {Filter} */
-const everything = { from: '', until: '', area: '', person: undefined, status: '', series: 0 };
+const everything = { from: '', until: '', area: '', person: undefined, status: '', series: 0, isByPerson: false };
 
 /**
  * Undefined while the list is not shown.

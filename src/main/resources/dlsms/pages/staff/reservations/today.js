@@ -1,6 +1,6 @@
 /**
- * The desk's main page: items that need attention, expected and waiting users, and the seats as a plan, a timeline or
- * a room's week.
+ * The desk's main page: items that need attention, expected and waiting users, and the seats as a plan, a timeline, a
+ * room's week or a list.
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
@@ -37,6 +37,9 @@ import { loadPageData, withPageData, loading, withSeats } from '../common/view-s
 import { openBookingForm } from './booking.js';
 import { dayGrid, autoScrollToNow, resetAutoScroll } from './day.js';
 import { searchBox, searchAgain } from './find.js';
+import { listView } from './list.js';
+import { forgetList, reloadList } from './list-data.js';
+import { chooseList, filter as listFilter, leaveList } from './list-filter.js';
 import { areaPicker, fitPlan, livePlan, usableSeatCount } from './live-plan.js';
 import { attentionCard } from './needs.js';
 import { closedNotice, invalidateOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
@@ -134,7 +137,7 @@ async function read() {
 // search with neither results nor an error.
 const refresh = () =>
   refreshInBackground(async () => {
-    await Promise.all([read(), searchAgain()]);
+    await Promise.all([read(), searchAgain(), reloadList()]);
   });
 
 function refreshSoon() {
@@ -144,11 +147,15 @@ function refreshSoon() {
 // Poll as well: the seat stream doesn't report breaks or new waitlist entries, and deadlines pass without an event.
 setInterval(() => desk.page === todayPage && !document.hidden && refresh(), pollMillis);
 
+// The list hides what needs attention, so it is not kept for the next visit.
+addEventListener('hashchange', () => location.hash !== '#today' && leaveList());
+
 /** @type {import('../common/desk.js').Page} */
 export const todayPage = {
   enter() {
     state.day = undefined;
     state.isWeekChosen = false;
+    forgetList();
     invalidateOpenTimes();
     loadPageData(async () => {
       await Promise.all([read(), loadAttention(), loadLoanAttention()]);
@@ -162,14 +169,16 @@ export const todayPage = {
   seatsChanged: refreshSoon,
   view: () => html`
     <h1 class="unseen">${say('staff.today')}</h1>
-    <div class="top">
+    <div class="top ${listFilter ? 'no-print' : ''}">
       ${searchBox(state.current)}
       <p class="small grow">${summary()}</p>
-      ${dayChoice()}
+      ${listFilter ? nothing : dayChoice()}
       <button class="main" @click=${() => openBookingForm({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
-    ${withPageData(isWeekShown() ? weekView : dayView)}`,
+    ${withPageData(chosenView)}`,
 };
+
+const chosenView = () => (listFilter ? listView(listFilter, viewButtons()) : isWeekShown() ? weekView() : dayView());
 
 function dayView() {
   const day = state.asked === [desk.branch, state.date].join() ? state.day : undefined;
@@ -201,7 +210,7 @@ const weekView = () => html`
 
 const shownDate = () => state.date || isoDate(libraryNow());
 
-const isWeekShown = () => state.isWeekChosen && branchRooms().length > 0;
+const isWeekShown = () => !listFilter && state.isWeekChosen && branchRooms().length > 0;
 
 /** The storage key for the view and the expanded lists that staff have chosen. */
 const viewStorageKey = 'today';
@@ -212,29 +221,34 @@ const isPlanShown = () =>
   && desk.areas.length > 0
   && (!state.date || state.date === isoDate(libraryNow()));
 
-/** @typedef {'plan' | 'timeline' | 'week'} View */
+/** @typedef {'plan' | 'timeline' | 'week' | 'list'} View */
 
 function viewButtons() {
-  const shownView = isWeekShown() ? 'week' : isPlanShown() ? 'plan' : 'timeline';
+  const shownView = listFilter ? 'list' : isWeekShown() ? 'week' : isPlanShown() ? 'plan' : 'timeline';
   /** @param {View} view @param {import('../../shared/base/words.js').Text} title */
   const button = (view, title) => html`
     <button class="chip" value=${view} aria-pressed=${view === shownView} @click=${() => chooseView(view)}
       >${say(title)}</button>`;
   return html`<div class="row">${button('plan', 'staff.plan')}${button('timeline', 'today.timeline')}${
     branchRooms().length ? button('week', 'week.title') : nothing
-  }</div>`;
+  }${button('list', 'list.title')}</div>`;
 }
 
 /** @param {View} view */
 function chooseView(view) {
   state.isWeekChosen = view === 'week';
-  if (state.isWeekChosen) {
+  leaveList();
+  forgetList();
+  if (view === 'list') {
+    chooseList(shownDate());
+    show();
+  } else if (state.isWeekChosen) {
     showAndRefresh();
   } else {
     setInStoredList(viewStorageKey, 'timeline', view === 'timeline');
     (view === 'plan' && !isPlanShown() ? backToNow : show)();
   }
-  // The week has buttons of its own.
+  // The week and the list have buttons of their own.
   /** @type {HTMLElement | null} */ (document.querySelector(`.views .chip[value=${view}]`))?.focus();
 }
 
