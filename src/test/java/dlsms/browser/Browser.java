@@ -344,8 +344,7 @@ public final class Browser implements AutoCloseable {
             seconds += 0.005;
             String key = text.equals("\r") ? "Enter" : text;
             for (String type : new String[] {"keyDown", "keyUp"}) {
-                tell(
-                        "Input.dispatchKeyEvent", Map.of("type", type, "key", key, "text", text, "timestamp", seconds));
+                tell("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "text", text, "timestamp", seconds));
             }
         }
     }

@@ -133,7 +133,8 @@ class DeskShiftTest {
 
     @Test
     void closedDayLinksToTheOpeningHoursOnlyForThoseWhoMayOpenThem() {
-        LocalDate closed = LocalDate.ofInstant(node.testNode.clock.now(), ZoneId.of("UTC")).plusDays(200);
+        LocalDate closed =
+                LocalDate.ofInstant(node.testNode.clock.now(), ZoneId.of("UTC")).plusDays(200);
         staff.ok("POST /v1/openingHours:set", "{'branch':'Main Library','special_days':[{'date':'" + closed + "'}]}");
         for (String role : List.of("DESK", "MANAGER")) {
             signIn(role);

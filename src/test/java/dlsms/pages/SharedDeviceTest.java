@@ -10,7 +10,6 @@ import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.time.Instant;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the next person at a computer or kiosk finds nothing of the previous one. */

@@ -60,7 +60,8 @@ export const mailOffNotice = () => html`<p class="warning mail-off">${say('staff
  * Renders a dialog's form, with the submit button last.
  * @param {string} title
  * @param {Drawn | Drawn[]} content
- * @param {{text: string, send: (values: Record<string, string>) => Promise<void>, said?: string}} [submitAction]
+ * @param {{text: string, send: (values: Record<string, string>) => Promise<void>, said?: string,
+ *     alternative?: {text: string, act: () => void}}} [submitAction] an alternative's button stands before its own
  * @param {Drawn} [extraButtons] additional buttons
  */
 export const form = (title, content, submitAction, extraButtons) => html`
@@ -75,6 +76,11 @@ export const form = (title, content, submitAction, extraButtons) => html`
     ${errorAlert()}
     ${content}
     <footer class="row">${extraButtons ?? nothing}<span class="grow"></span>
+      ${
+        submitAction?.alternative
+          ? html`<button type="button" @click=${submitAction.alternative.act}>${submitAction.alternative.text}</button>`
+          : nothing
+      }
       ${submitAction ? html`<button class="main">${submitAction.text}</button>` : nothing}</footer>
   </form>`;
 
@@ -161,17 +167,11 @@ export const turnoverWarning = (seat, from, until) =>
 export const unknownPeriodWarning = ({ more_taken_from: from }, until) =>
   from && parseTime(from) < until ? say('staff.maybe-taken') : '';
 
-/**
- * @param {(seat: import('./desk.js').Seat) => boolean} [predicate]
- * @param {(seat: import('./desk.js').Seat) => string} [note]
- */
-export const seatChoices = (predicate = () => true, note = () => '') =>
+/** @param {(seat: import('./desk.js').Seat) => boolean} predicate */
+export const seatChoices = (predicate) =>
   branchSeats()
     .filter(predicate)
-    .map((seat) => ({
-      id: seat.id ?? 0,
-      text: [seatName(seat), areaName(seat.area), note(seat)].filter(Boolean).join(' · '),
-    }));
+    .map((seat) => ({ id: seat.id, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
 /** Renders the reason field. Its hint says whether the reason is shown to the affected user or only audit-logged. */
 export const reasonField = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });

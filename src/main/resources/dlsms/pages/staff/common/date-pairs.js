@@ -18,10 +18,10 @@ export function keepNotBefore(field, earliestDay) {
   const known = lastDays.get(field);
   const entered = known?.shown === field.value ? known.entered : field.value;
   const shown = earliestDay > entered ? earliestDay : entered;
-  lastDays.set(field, { entered, shown });
   if (shown !== field.value) {
     setValue(field, shown);
   }
+  lastDays.set(field, { entered, shown });
 }
 
 /**
@@ -35,6 +35,7 @@ export function setValue(field, value) {
 
 addEventListener('change', ({ target }) => {
   if (target instanceof HTMLInputElement && target.type === 'date') {
+    lastDays.delete(target);
     const lastName = target.name.replace(/first|^date$/, 'last').replace(/^from$/, 'until');
     if (lastName !== target.name) {
       keepNotBefore((target.form ?? document).querySelector(`[type=date][name="${lastName}"]`), target.value);

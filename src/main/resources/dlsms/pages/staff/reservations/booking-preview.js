@@ -11,6 +11,7 @@ import { loadOptional, show } from '../common/desk.js';
 import { refusalLabel } from '../common/refusal-labels.js';
 
 /** @typedef {import('../common/desk.js').Schemas['DatePreview']} DatePreview */
+/** @typedef {Pick<DatePreview, 'overridden_reasons' | 'closure_reason' | 'open_times'>} Overrides */
 /** @typedef {{seat_id: number, start_time: Date, end_time: Date}} Item */
 /** @typedef {{user: string, reservations: Item[], isWalkIn: boolean}} Request */
 
@@ -113,7 +114,7 @@ export class BookingPreview {
 /** @param {DatePreview} [date] */
 const isClosed = (date) => Boolean(date?.overridden_reasons.includes('CLOSED'));
 
-/** @param {DatePreview} date */
+/** @param {Overrides} date */
 function closedText({ closure_reason: reason, open_times: openTimes }) {
   if (openTimes) {
     return outsideHoursText(openTimes);
@@ -121,8 +122,8 @@ function closedText({ closure_reason: reason, open_times: openTimes }) {
   return reason ? say('staff.closed-for', { reason }) : refusalLabel('CLOSED');
 }
 
-/** @param {DatePreview} date */
-function overriddenText(date) {
+/** Names the rules that staff override. @param {Overrides} date */
+export function overriddenText(date) {
   const texts = date.overridden_reasons.map((each) => (each === 'CLOSED' ? closedText(date) : refusalLabel(each)));
   return [...new Set(texts)].join(' · ');
 }

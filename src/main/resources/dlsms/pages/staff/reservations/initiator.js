@@ -33,7 +33,7 @@ const option = (initiator) => html`
 /** @param {import('../common/desk.js').Drawn} reasonInput */
 export const initiatorFields = (reasonInput) => html`
   <fieldset class="initiator" @input=${onInput}><legend>${say('staff.initiator')}</legend>
-    ${option('user')}${option('library')}${reasonInput}</fieldset>`;
+    <div class="pair">${option('user')}${option('library')}</div>${reasonInput}</fieldset>`;
 
 /** Returns the reason to send for cancelling, checking out or shortening. Throws if staff have not chosen yet. */
 export function reasonForCut() {

@@ -5,30 +5,34 @@ import { ask } from '../../shared/api/api.js';
 import {
   formatClock,
   formatDayAndTime,
-  isoDate,
+  inZone,
   formatDatedPeriod,
   shownDeadline,
   libraryNow,
-  toInstant,
   parseTime,
-  isoTime,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { seatLabel, textContext } from '../../shared/domain/availability.js';
 import { refreshAttention } from '../common/attention.js';
+import { field, form, reasonField } from '../common/components.js';
 import {
-  field,
-  form,
-  unavailableReason,
-  reasonField,
-  seatChoices,
-  select,
-  unknownPeriodWarning,
-} from '../common/components.js';
-import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../common/desk.js';
+  anyPlaceName,
+  attempt,
+  dismissDialog,
+  desk,
+  loadOptional,
+  refreshInBackground,
+  showDialog,
+} from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
+import { loading } from '../common/view-state.js';
 import { closeSeatButton } from '../seats/seat-forms.js';
 import { initiatorFields, reasonForCut, typedReason } from './initiator.js';
+import { openList } from './list-filter.js';
+import { deskLibrary, loadLibrary, ReservationChange } from './reservation-change.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
+/** @typedef {import('../../shared/base/words.js').Text} Text */
 
 /** @param {Reservation} reservation @param {string} method @param {object} [body] @returns {Promise<Reservation>} */
 const postAction = (reservation, method, body = {}) =>
@@ -37,6 +41,20 @@ const postAction = (reservation, method, body = {}) =>
 /** @param {Reservation} reservation */
 export const userName = (reservation) =>
   reservation.user_id ? (reservation.user_name ?? '') : say('staff.imported-nameless');
+
+/** Returns the name of a reservation's seat, which may be in any library. @param {Reservation} reservation */
+export const reservedSeatName = ({ seat_id: id, seat_label: label }) => seatLabel({ id, label });
+
+/** @param {Reservation} reservation */
+export const reservedSeatKind = (reservation) => say(reservation.group_room ? 'staff.has-group_room' : 'staff.seat');
+
+/** Returns a text that names a reservation's seat or user. @param {Text} text @param {Reservation} reservation */
+const sayOfReserved = (text, reservation) =>
+  say(text, {
+    seat: reservedSeatName(reservation),
+    context: textContext(reservation.group_room),
+    name: reservation.user_name,
+  });
 
 /**
  * Checks a user in, either on arrival or after a break.
@@ -48,7 +66,7 @@ export const checkIn = (reservation) =>
       await postAction(reservation, 'checkIn');
       desk.page?.seatsChanged?.();
     },
-    sayOfSeat('staff.said-here', reservation.seat_id, { name: reservation.user_name ?? '' }),
+    sayOfReserved('staff.said-here', reservation),
   );
 
 /** @param {Reservation} reservation */
@@ -171,128 +189,146 @@ export function statusText(reservation) {
 export const periodText = (reservation) => formatDatedPeriod(reservation.start_time, reservation.end_time);
 
 /**
- * Changes a reservation's seat and end. The seat is changed first, because the new seat may be free for longer.
+ * Opens the dialog. A reservation in another library first loads that library's seats and time zone.
  * @param {Reservation} reservation
- * @param {{seat: number, until: Date}} target
+ * @param {import('./reservation-change.js').Prefill} [prefill]
  */
-async function change(reservation, target) {
-  // The dialog shows whole minutes, so an end with seconds must not count as shortened.
-  const addedMinutes = Math.floor(+target.until / 60_000) - Math.floor(+parseTime(reservation.end_time) / 60_000);
-  const reason = addedMinutes < 0 ? reasonForCut() : typedReason();
-  const movedReservation =
-    target.seat === reservation.seat_id
-      ? reservation
-      : await postAction(reservation, 'move', { seat_id: target.seat, reason });
-  if (addedMinutes) {
-    const body = { end_time: target.until.toISOString() };
-    await ask(`/v1/reservations/${movedReservation.id}?reason=${encodeURIComponent(reason)}`, { verb: 'PATCH', body });
+export function openReservation(reservation, prefill) {
+  const open = (/** @type {import('./reservation-change.js').Library} */ library) => {
+    const edit = new ReservationChange(reservation, library, prefill);
+    let seriesSize = 0;
+    showDialog(() => inZone(library.zone, () => reservationForm(edit, seriesSize)));
+    if (reservation.series_id) {
+      loadOptional(async () => {
+        const query = `series_id=${reservation.series_id}&over=true&omit_continued=true&page_size=1`;
+        seriesSize = (await ask(`/v1/branches/-/reservations?${query}`)).total_size;
+      });
+    }
+  };
+  if (reservation.branch === desk.branch) {
+    open(deskLibrary());
+    return;
   }
+  const waiting = () => form(userName(reservation), feedback.problem ? nothing : loading());
+  showDialog(waiting);
+  refreshInBackground(async () => {
+    const library = await loadLibrary(reservation.branch);
+    if (desk.dialog === waiting) {
+      open(library);
+    }
+  });
 }
 
-/**
- * @param {Reservation} reservation
- * @param {{seat: number, until: Date}} [prefill] the values to prefill
- */
-export function openReservation(
-  reservation,
-  prefill = { seat: reservation.seat_id ?? 0, until: parseTime(reservation.end_time) },
-) {
-  const isHere = reservation.status === 'CHECKED_IN' && !reservation.away;
-  const isSelectable = (/** @type {import('../common/desk.js').Seat} */ seat) =>
-    seat.id === prefill.seat || (seat.people || 1) >= (reservation.party?.people ?? 1);
-  const note = (/** @type {import('../common/desk.js').Seat} */ seat) =>
-    seat.id === reservation.seat_id
-      ? ''
-      : unavailableReason(
-          seat,
-          new Date(Math.max(+libraryNow(), +parseTime(reservation.start_time))),
-          parseTime(reservation.end_time),
-        ) || unknownPeriodWarning(seat, parseTime(reservation.end_time));
-  const closeAfter = async (/** @type {Promise<unknown>} */ work) => {
-    await work;
-    dismissDialog();
-    desk.page?.seatsChanged?.();
-  };
-  const runAction = (
-    /** @type {() => Promise<unknown>} */ work,
-    /** @type {import('../../shared/base/words.js').Text} */ confirmationKey,
-  ) =>
-    attempt(
-      () => closeAfter(work()),
-      sayOfSeat(confirmationKey, reservation.seat_id, { name: reservation.user_name ?? '' }),
-    );
-  const primaryButtons = !isActive(reservation)
-    ? nothing
-    : awaitsApproval(reservation)
-      ? html`
-    <button type="button" @click=${() =>
-      runAction(() => decideApproval(reservation, true, typedReason()), 'staff.said-approved')}>
-      ${say('staff.approve')}</button>
-    <button type="button" class="danger"
-      @click=${() => runAction(() => decideApproval(reservation, false, typedReason()), 'staff.said-refused')}>
-      ${say('staff.refuse')}</button>`
-      : isHere
-        ? html`
-    <button type="button" autofocus
-      @click=${() => runAction(() => postAction(reservation, 'end', { reason: reasonForCut() }), 'staff.said-ended')}>
-      ${say('staff.end')}</button>`
-        : isFarAhead(reservation)
-          ? nothing
-          : html`
-    <button type="button" autofocus @click=${() =>
-      runAction(() => postAction(reservation, 'checkIn'), 'staff.said-here')}>
-      ${say(reservation.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
-  showDialog(() =>
-    form(
-      userName(reservation),
-      html`
-    <p>${sayOfSeat('staff.seat-in', reservation.seat_id, { area: areaName(reservation.area) })}<br>
-      ${periodText(reservation)}<br><span class="small">${[statusText(reservation), reservation.student_id]
+/** @param {Reservation} reservation @param {number} size */
+const seriesLink = ({ series_id: series }, size) =>
+  size > 1
+    ? html` · ${sayCount('reschedule.series', size)}
+      <button type="button" class="quiet show-series" @click=${() => openList({ series })}>
+        ${say('reschedule.show-all')}</button>`
+    : nothing;
+
+/** @param {ReservationChange} edit @param {number} seriesSize 0 if it is unknown, or there is no series */
+function reservationForm(edit, seriesSize) {
+  const { reservation } = edit;
+  const summary = html`
+    <div class="particulars">
+      <p>${sayOfReserved('staff.seat-named', reservation)} · ${anyPlaceName(reservation)} ·
+        <b>${anyPlaceName({ branch: reservation.branch })}</b>${seriesLink(reservation, seriesSize)}</p>
+      ${reservation.purpose ? html`<p class="purpose" dir="auto">${reservation.purpose}</p>` : nothing}
+      <p class="small">${[periodText(reservation), statusText(reservation), reservation.student_id]
         .filter(Boolean)
-        .join(' · ')}</span></p>
-    ${extraDetails(reservation)}
-    ${
-      isActive(reservation)
-        ? html`<div class="pair">
-      ${select(seatKind(prefill.seat), 'seat', seatChoices(isSelectable, note), prefill.seat)}
-      ${field(say('staff.until'), 'until', isoTime(prefill.until), { type: 'time', isNeeded: true })}</div>
-      ${initiatorFields(
-        awaitsApproval(reservation)
-          ? reasonField()
-          : field(say('staff.library-reason'), 'reason', '', { hint: say('staff.reason-hint') }),
-      )}`
-        : nothing
-    }`,
-      isActive(reservation)
-        ? {
-            text: say('staff.change'),
-            said: say('staff.said-changed', { name: reservation.user_name ?? '' }),
-            send: (values) =>
-              closeAfter(change(reservation, { seat: Number(values.seat), until: endOf(reservation, values.until) })),
-          }
-        : undefined,
-      awaitsApproval(reservation)
-        ? primaryButtons
-        : isActive(reservation)
-          ? html`${primaryButtons}
-    <button type="button" class="danger" @click=${() =>
-      runAction(
-        () => postAction(reservation, 'cancel', { reason: reasonForCut() }),
-        'staff.said-cancelled',
-      )}>${say('staff.cancel')}</button>
-    ${closeSeatButton(reservation.seat_id)}`
-          : nothing,
-    ),
+        .join(' · ')}</p></div>
+    ${extraDetails(reservation)}`;
+  if (!isActive(reservation)) {
+    return form(userName(reservation), summary);
+  }
+  const reasonInput = awaitsApproval(reservation)
+    ? reasonField()
+    : field(say('staff.library-reason'), 'reason', '', { hint: say('staff.reason-hint') });
+  const closing = edit.closingTime();
+  const endAtClosing = closing && {
+    text: say('reschedule.end-at', { time: formatClock(closing) }),
+    act: () => {
+      edit.setEnd(closing);
+      attempt(() => sendChange(edit));
+    },
+  };
+  return form(
+    userName(reservation),
+    html`${summary}${edit.fields(reservedSeatKind(reservation))}${initiatorFields(reasonInput)}`,
+    {
+      text: say(edit.warnings().length ? 'reschedule.anyway' : 'staff.change'),
+      send: () => sendChange(edit),
+      alternative: endAtClosing,
+    },
+    awaitsApproval(reservation) ? approvalButtons(edit) : stayButtons(edit),
   );
 }
 
+/** @param {ReservationChange} edit @param {boolean} [checksIn] whether the same command also checks the user in */
+async function sendChange(edit, checksIn = false) {
+  const change = edit.change();
+  if (!change) {
+    dismissDialog();
+    return;
+  }
+  const changed = await edit.send(checksIn ? { ...change, check_in: true } : change);
+  if (changed) {
+    finish(checksIn ? 'staff.said-here' : 'staff.said-changed', changed);
+  }
+}
+
+/** @param {Text} confirmation @param {Reservation} reservation */
+function finish(confirmation, reservation) {
+  feedback.confirm(sayOfReserved(confirmation, reservation));
+  dismissDialog();
+  desk.page?.seatsChanged?.();
+}
+
 /**
- * Returns the first instant after the reservation's start that has the given local time.
- * @param {Reservation} reservation
- * @param {string} clockTime
+ * Returns a button's handler.
+ * @param {Reservation} reservation @param {Text} confirmation @param {() => Promise<unknown>} work
  */
-function endOf(reservation, clockTime) {
-  const start = parseTime(reservation.start_time);
-  const sameDay = toInstant(isoDate(start), clockTime);
-  return sameDay > start ? sameDay : toInstant(isoDate(new Date(start.getTime() + 24 * 3_600_000)), clockTime);
+const action = (reservation, confirmation, work) => () =>
+  attempt(async () => {
+    await work();
+    finish(confirmation, reservation);
+  });
+
+/** An approval is for the stored seat and period, so a change must be made first. @param {ReservationChange} edit */
+function approvalButtons(edit) {
+  const { reservation } = edit;
+  const decide = (/** @type {boolean} */ isApproval) => () => decideApproval(reservation, isApproval, typedReason());
+  return html`
+    <button type="button" ?disabled=${Boolean(edit.change())}
+      @click=${action(reservation, 'staff.said-approved', decide(true))}>${say('staff.approve')}</button>
+    <button type="button" class="danger"
+      @click=${action(reservation, 'staff.said-refused', decide(false))}>${say('staff.refuse')}</button>`;
+}
+
+/** @param {ReservationChange} edit */
+function stayButtons(edit) {
+  const { reservation } = edit;
+  const cut = (/** @type {string} */ method) => () => postAction(reservation, method, { reason: reasonForCut() });
+  const checkInAsShown = (/** @type {Event} */ event) => {
+    if (/** @type {HTMLButtonElement} */ (event.currentTarget).form?.reportValidity()) {
+      if (edit.change()) {
+        attempt(() => sendChange(edit, true));
+      } else {
+        action(reservation, 'staff.said-here', () => postAction(reservation, 'checkIn'))();
+      }
+    }
+  };
+  const presenceButton =
+    reservation.status === 'CHECKED_IN' && !reservation.away
+      ? html`<button type="button" autofocus @click=${action(reservation, 'staff.said-ended', cut('end'))}>
+          ${say('staff.end')}</button>`
+      : isFarAhead(reservation)
+        ? nothing
+        : html`<button type="button" autofocus @click=${checkInAsShown}>
+            ${say(reservation.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
+  return html`${presenceButton}
+    <button type="button" class="danger" @click=${action(reservation, 'staff.said-cancelled', cut('cancel'))}>
+      ${say('staff.cancel')}</button>
+    ${closeSeatButton(reservation.seat_id)}`;
 }

@@ -158,14 +158,19 @@ function reservationBlock(reservation, position) {
   const awaited =
     status === 'CONFIRMED'
     && (party?.approval_deadline ? say('week.needs-approval') : party?.confirm_deadline && say('week.needs-guests'));
-  const notes = [reservation.purpose, awaited, status === 'CHECKED_IN' && say('staff.is-here'), series && say('week.series')].filter(
-    Boolean,
-  );
+  // A short block has room for one line, so a course's name comes first.
+  const [title, ...notes] = [
+    reservation.purpose,
+    name,
+    awaited,
+    status === 'CHECKED_IN' && say('staff.is-here'),
+    series && say('week.series'),
+  ].filter(Boolean);
   const times = timesText(+parseTime(reservation.start_time), +parseTime(reservation.end_time));
-  const label = [name, ...notes, formatShortDay(parseTime(reservation.start_time)), times].join(', ');
+  const label = [title, ...notes, formatShortDay(parseTime(reservation.start_time)), times].join(', ');
   return html`<button class="stay ${awaited ? 'pending' : status === 'COMPLETED' ? 'over' : ''}" .style=${position}
     data-reservation=${reservation.id} aria-label=${label} title=${label} @click=${() => openReservation(reservation)}
-    ><b>${name}</b> ${notes.join(' · ')}</button>`;
+    ><b>${title}</b> ${notes.join(' · ')}</button>`;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
+import { obstacleProblem, previewChanges, sendChanges } from '../../shared/api/reservation-changes.js';
 import {
   formatEnd,
   libraryNow,
@@ -10,7 +11,7 @@ import {
   formatMinutes,
   parseTime,
 } from '../../shared/base/times.js';
-import { say } from '../../shared/base/words.js';
+import { say, sayCount } from '../../shared/base/words.js';
 import { availability, isPending, isReported, isRoom, isTaken } from '../../shared/domain/availability.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
 import * as feedback from '../state/feedback.js';
@@ -22,6 +23,7 @@ import { seatName, seatAndArea, seatTextValues, groupTextValues, areaName } from
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { withProof } from '../state/proof.js';
+import { show } from '../state/render.js';
 import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
 import { attempt } from './attempt.js';
@@ -349,11 +351,45 @@ export function beginMove(reservation, area = reservation.area) {
   selection.change(reservation, true);
 }
 
+/**
+ * Makes the same change to several reservations in one command, or throws the first refusal and makes none.
+ * @param {Reservation[]} group
+ * @param {Omit<import('../../shared/api/reservation-changes.js').Change, 'reservation_id'>} change
+ * @param {(allowed: Reservation[]) => void} [onPartlyRefused]
+ */
+async function changeAll(group, change, onPartlyRefused) {
+  const changes = group.map(({ id }) => ({ reservation_id: id, ...change }));
+  const { previews, preview_token: token } = await previewChanges(changes);
+  const refusal = previews.find((each) => each.refusal)?.refusal;
+  if (refusal) {
+    const allowed = group.filter((_, at) => previews[at].allowed);
+    if (allowed.length) {
+      onPartlyRefused?.(allowed);
+    }
+    throw obstacleProblem(refusal);
+  }
+  await sendChanges(changes, token);
+}
+
+/**
+ * Returns whether one command has checked in at all seats. It is refused where presence must be proven, and during an
+ * upgrade, and the user must not lose the seats for that.
+ * @param {Reservation[]} group
+ */
+const checkInAll = (group) =>
+  changeAll(group, { check_in: true }).then(
+    () => true,
+    (error) => (error instanceof Problem && error.status ? false : Promise.reject(error)),
+  );
+
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} method */
 export function changePresence(group, method) {
   const remaining = [...group]; // a retry with a code skips completed ones
   return actWithProof(async (code) => {
     let updatedReservation;
+    if (method === 'checkIn' && remaining.length > 1 && !code && (await checkInAll(remaining))) {
+      remaining.length = 0;
+    }
     for (; remaining.length; remaining.shift()) {
       updatedReservation = await post(`/v1/reservations/${remaining[0].id}:${method}`, { code });
     }
@@ -368,36 +404,54 @@ export function changePresence(group, method) {
 
 /**
  * Cancels reservations, or checks out if the user is checked in.
- * @param {Reservation[]} batch
+ * @param {Reservation[]} batch they are all checked in, or none is
+ * @returns {Promise<void>}
  */
 export const cancelOrCheckOut = (batch) =>
   act(async () => {
-    /** @type {Reservation[]} */
-    const freedReservations = [];
-    let refusal;
-    for (const each of batch) {
-      try {
-        await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
-        freedReservations.push(each);
-        const remaining = [...freedReservations];
-        feedback.offerUndo({
-          text: say('undo.given-back', groupTextValues(freedReservations)),
-          freed: freedReservations,
-          act: () => undoAll(remaining),
-        });
-      } catch (error) {
-        if (!(error instanceof Problem) || error.isOutage) {
-          throw error;
-        }
-        refusal ??= error; // continue: later weeks may still be cancellable
+    const method = batch[0].status === 'CHECKED_IN' ? 'end' : 'cancel';
+    if (method === 'cancel' && batch.length > 1) {
+      await cancelAll(batch);
+      offerToUndoRelease(batch);
+    } else {
+      for (const [at, { id }] of batch.entries()) {
+        await post(`/v1/reservations/${id}:${method}`);
+        offerToUndoRelease(batch.slice(0, at + 1));
       }
-    }
-    if (refusal) {
-      throw refusal;
     }
     rememberSeat(batch[0].seat_id);
     return say('mine.said-over', groupTextValues(batch));
   });
+
+/** Cancels all reservations or none. If only some can be cancelled, offers that. @param {Reservation[]} batch */
+async function cancelAll(batch) {
+  const offerOthers = (/** @type {Reservation[]} */ others) =>
+    feedback.suggest({ text: sayCount('several.cancel-others', others.length), act: () => cancelOrCheckOut(others) });
+  try {
+    await changeAll(batch, { cancel: true }, offerOthers);
+  } catch (error) {
+    if (error instanceof Problem) {
+      // The message about the connection disappears with the outage, but the user still has to know.
+      error.afterOutage(() => warnIfStillReserved(batch).catch(() => {}));
+    }
+    throw error;
+  }
+}
+
+/** @param {Reservation[]} batch */
+async function warnIfStillReserved(batch) {
+  await refreshAfterAction(true);
+  if (mine.reservations.some((each) => batch.some(({ id }) => id === each.id))) {
+    feedback.showNotice(say('several.not-cancelled'));
+  }
+  show();
+}
+
+/** @param {Reservation[]} freed */
+function offerToUndoRelease(freed) {
+  const remaining = [...freed];
+  feedback.offerUndo({ text: say('undo.given-back', groupTextValues(freed)), freed, act: () => undoAll(remaining) });
+}
 
 /**
  * Undoes cancellations, check-outs or a move. If one seat is no longer free, the others are still restored.
@@ -451,9 +505,10 @@ export function changeEnd(group, end, offeredEnds = []) {
       isTaken(refusal) ? { text: say('mine.find'), act: () => findSeatAfter(oldReservation, end) } : undefined,
   });
   return act(async () => {
-    for (const { id } of group) {
-      await ask(`/v1/reservations/${id}`, { verb: 'PATCH', body: { end_time: end } }).catch(onRefusal);
-    }
+    const body = { end_time: end };
+    await (
+      group.length > 1 ? changeAll(group, body) : ask(`/v1/reservations/${oldReservation.id}`, { verb: 'PATCH', body })
+    ).catch(onRefusal);
     return confirmSeat(oldReservation.seat_id, end);
   });
 }

@@ -1,0 +1,31 @@
+/** Previews and makes a list of changes to reservations, which the server applies as one command. */
+
+import { ask, Problem } from './api.js';
+
+/** @typedef {import('dlsms/api').components['schemas']} Schemas */
+/** @typedef {Schemas['ReservationChangePreview']} Preview */
+/**
+ * @typedef {object} Change
+ * @property {number} reservation_id
+ * @property {number} [seat_id]
+ * @property {Date} [start_time]
+ * @property {Date} [end_time]
+ * @property {boolean} [check_in]
+ * @property {boolean} [cancel]
+ */
+
+const path = '/v1/reservations:change';
+
+/** @param {Change[]} changes @returns {Promise<{previews: Preview[], preview_token: string}>} */
+export const previewChanges = (changes) => ask(path, { verb: 'POST', body: { changes, validate_only: true } });
+
+/**
+ * Makes the changes that a preview allowed, or none.
+ * @param {Change[]} changes @param {string} token the preview's
+ * @returns {Promise<Schemas['Reservation'][]>}
+ */
+export const sendChanges = async (changes, token, reason = '') =>
+  (await ask(path, { verb: 'POST', body: { changes, preview_token: token, reason } })).reservations;
+
+/** @param {Schemas['ChangeObstacle']} obstacle */
+export const obstacleProblem = ({ reason, text, details }) => new Problem(400, { reason, detail: text, details });

@@ -1,0 +1,76 @@
+package dlsms.feature.reservations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
+import dlsms.http.WebNode;
+import dlsms.pages.StudentFixture;
+import dlsms.tier.NeedsBrowser;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a student's "Cancel all" cancels every date of a series or none, and says which. */
+@NeedsBrowser
+@PageFixture
+class CancelSeriesPageTest {
+
+    /** Drops the connection from the write with the given number on. */
+    private static final String CUT_CONNECTION = """
+            const [send, firstLost] = [window.fetch, arguments[0]];
+            let writes = 0;
+            window.connectedFetch = send;
+            window.fetch = (path, request) => {
+              if (request?.method === 'POST' && ++writes === firstLost) window.isCut = true;
+              return window.isCut ? Promise.reject(new TypeError('Failed to fetch')) : send(path, request);
+            };
+            """;
+
+    private StudentFixture alice;
+    private Browser browser;
+
+    @BeforeEach
+    void openTheOptionsOfASeries() {
+        Instant start =
+                alice.node.testNode.clock.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(3 * 24 + 10));
+        alice.staff("/v1/reservations:batchCreate", """
+                {"user":"%d","weeks":7,"reservations":[{"seat_id":%d,"start_time":"%s","end_time":"%s"}]}""".formatted(
+                        WebNode.ALICE, StudentFixture.FIRST_SEAT, start, start.plusSeconds(7_200)));
+        alice.signIn("/#mine");
+        browser.press(".mine .options");
+        browser.await(".menu", "Cancel all 7");
+        browser.awaitResponses();
+    }
+
+    @Test
+    void allDatesAreCancelledByOneRequestAfterItsPreviewAndCanBeRestored() {
+        browser.ask(CUT_CONNECTION, 3);
+
+        browser.pressText("Cancel all 7");
+
+        browser.awaitNo(".mine");
+        assertThat(alice.reservations()).isEmpty();
+        browser.ask("window.fetch = window.connectedFetch");
+        browser.press(".undo .again");
+        browser.find(".mine");
+        browser.awaitNo(".undo");
+        assertThat(alice.reservations()).hasSize(7);
+    }
+
+    @Test
+    void lostConnectionCancelsNothingAndThePageGoesOnSayingSo() {
+        browser.ask(CUT_CONNECTION, 2);
+
+        browser.pressText("Cancel all 7");
+
+        browser.await("[role=alert]", "Can’t reach the library");
+        browser.ask("window.isCut = false");
+        browser.await("[role=alert]", "your reservations were not cancelled");
+        assertThat(alice.reservations()).hasSize(7);
+        assertThat(browser.texts(".undo")).isEmpty();
+        alice.check("series-not-cancelled");
+    }
+}
