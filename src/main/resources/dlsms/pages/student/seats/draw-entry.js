@@ -12,6 +12,7 @@ import { entryCardFor } from '../reservations/draw-entries.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
+import { onDemand } from '../state/on-demand.js';
 import { branchPath } from '../state/overview.js';
 import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
@@ -22,7 +23,7 @@ import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
 import * as session from '../state/session.js';
 import { timePicker } from './dock.js';
-import { editPreference, preferenceList, seatsMatching, suggestedPreferences } from './draw-preferences.js';
+import { editPreference, seatsMatching, suggestedPreferences } from './draw-preferences.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {import('./draw-preferences.js').Preference} Preference */
@@ -122,7 +123,7 @@ export function drawPage(wish, area, drawTime) {
           )}</h2>
             <p>${say('daily.no-hurry')} ${mine.overview?.draw_losses ? say('daily.priority') : nothing}</p></section>`
         }
-        ${preferenceList(preferences, (newPreferences) => change({ preferences: newPreferences }))}
+        ${onDemand((views) => views.preferenceList(preferences, (next) => change({ preferences: next })))}
         <label class="card tick"><input type="checkbox" name="weekdays" .checked=${weekdays.length > 0}
             @change=${() => change({ weekdays: weekdays.length ? [] : mondayToFriday })}>
           <span>${say('daily.weekdays')}

@@ -6,12 +6,14 @@ import { loading } from '../../shared/ui/view-state.js';
 import { show } from './render.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
+/** @typedef {{branch: string, area: string, features: string[], seat_id?: number}} Preference */
 
 /**
  * @typedef {object} Views
  * @property {(picker: {date: string, choose: (date: string) => void, close: () => void}, times: unknown) => unknown}
  *     calendar
  * @property {(series: import('./selection.js').Series, close: () => void) => unknown} seriesSheet
+ * @property {(preferences: Preference[], save: (next: Preference[]) => void) => unknown} preferenceList
  * @property {() => unknown} loansPage
  * @property {(settings: MessageSettings) => unknown} emailPrompt
  * @property {(settings: MessageSettings) => unknown} emailSettings
