@@ -206,7 +206,8 @@ const repetitionFields = (dates = requestedDates()) => html`
         @input=${(/** @type {Event} */ event) =>
           change({ dateCount: Number(inputValue(event)), lastDate: undefined })}></label>
     <label class="field">${say('staff.last-date')}
-      <input name="last" type="date" required min=${state.date} max=${state.date && daysAfter(state.date, daysAheadMax - 1)}
+      <input name="last" type="date" required min=${state.date}
+        max=${state.date && daysAfter(state.date, daysAheadMax - 1)}
         .value=${state.lastDate ?? dates[dates.length - 1] ?? ''}
         @change=${(/** @type {Event} */ event) => change({ lastDate: inputValue(event) })}></label>
     ${select(

@@ -1,4 +1,4 @@
-/** The fields that change a reservation's seat and period. They show what the change overrides, and send one command. */
+/** The fields that change a reservation's seat and period. They show what that overrides, and send one command. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
