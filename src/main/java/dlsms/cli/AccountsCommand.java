@@ -16,6 +16,7 @@ import dlsms.wire.v1.UpdateAccountEndsRequest;
 import dlsms.wire.v1.User;
 import dlsms.wire.v1.UserList;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,7 +107,7 @@ final class AccountsCommand {
         try (LibraryClient client = cluster.openForImport()) {
             UserList userList = client.callLong(AccountEndServiceGrpc.getFindMissingUsersMethod(), request.build());
             List<User> users = userList.getUsersList().stream()
-                    .filter(user -> !options.groups.contains(user.getGroup()))
+                    .filter(user -> Collections.disjoint(options.groups, user.getGroupsList()))
                     .toList();
             if (options.expectedAccountCount == 0) {
                 String nextStepHint = "Nothing was changed. To end these accounts, add --end " + users.size() + ".";
@@ -174,7 +175,7 @@ final class AccountsCommand {
                 Integer.toString(user.getId()),
                 user.getStudentId(),
                 user.getName(),
-                user.getGroup().isEmpty() ? "-" : user.getGroup(),
+                UserCommand.formatGroups(user),
                 user.getEmail().isEmpty() ? "-" : user.getEmail(),
                 user.hasEndTime() ? TimeText.format(user.getEndTime()) : "-");
     }

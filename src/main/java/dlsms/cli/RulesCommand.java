@@ -37,6 +37,7 @@ final class RulesCommand {
                             response.getBookingRulesList().stream(), response.getWeekdayRulesList().stream())
                     .toList();
             output.print(() -> TextTable.of(HEADER, all, each -> row(each, places)), () -> Json.list(all, Json::of));
+            warnOfEmptyGroups(output, response.getEmptyGroupsList());
             return ExitCode.OK.number();
         }
     }
@@ -70,6 +71,7 @@ final class RulesCommand {
             output.print(
                     () -> TextTable.of(HEADER, savedRules, each -> row(each, places)),
                     () -> savedRules.size() == 1 ? Json.of(savedRules.getFirst()) : Json.list(savedRules, Json::of));
+            warnOfEmptyGroups(output, listRules(client).getEmptyGroupsList());
             return ExitCode.OK.number();
         }
     }
@@ -97,6 +99,7 @@ final class RulesCommand {
             request.setBookingRules(replace ? asReplacement(client, ruleSets.getFirst()) : ruleSets.getFirst());
             BookingRulesTrial trial = client.call(BookingRulesServiceGrpc.getTryBookingRulesMethod(), request.build());
             output.print(() -> formatTrial(trial) + formatConflicts(trial, places), () -> Json.of(trial));
+            warnOfEmptyGroups(output, trial.getEmptyGroupsList());
             return ExitCode.OK.number();
         }
     }
@@ -126,6 +129,11 @@ final class RulesCommand {
     private static ListBookingRulesResponse listRules(LibraryClient client) {
         return client.call(
                 BookingRulesServiceGrpc.getListBookingRulesMethod(), ListBookingRulesRequest.getDefaultInstance());
+    }
+
+    private static void warnOfEmptyGroups(Output output, List<String> groups) {
+        groups.forEach(
+                group -> output.printNote("Warning: the rules name the group '" + group + "', but nobody is in it."));
     }
 
     private static String formatTrial(BookingRulesTrial trial) {

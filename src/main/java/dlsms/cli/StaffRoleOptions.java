@@ -69,6 +69,14 @@ final class StaffRoleOptions {
         Optional.ofNullable(role)
                 .map(text -> UserCommand.parseChoice(text, ROLES))
                 .ifPresent(given::setRole);
+        if (role != null
+                && !given.getAllBranches()
+                && given.getBranchesCount() == 0
+                && given.getRole() != StaffRole.ADMINISTRATOR) {
+            throw new FatalCondition(
+                    ExitCode.USAGE,
+                    "the role " + role + " needs a branch: name one with --staff-of, or leave that out for all");
+        }
         if (given.getRole() == StaffRole.ADMINISTRATOR && branches == null) {
             given.setAllBranches(true).clearBranches();
         }

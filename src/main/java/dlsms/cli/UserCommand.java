@@ -82,8 +82,9 @@ final class UserCommand {
         @Option(
                 names = "--group",
                 paramLabel = "GROUP",
-                description = "a group with its own booking rules; '' for none")
-        private String group;
+                description =
+                        "a group with its own booking rules; can be repeated; '' for none")
+        private List<String> groups = List.of();
 
         @Option(names = "--card", paramLabel = "NUMBER", description = "the library card number; '' for none")
         private String card;
@@ -139,7 +140,11 @@ final class UserCommand {
             Optional.ofNullable(studentId).ifPresent(request::setStudentId);
             Optional.ofNullable(name).ifPresent(request::setName);
             Optional.ofNullable(role).map(text -> parseChoice(text, ROLES)).ifPresent(request::setRole);
-            Optional.ofNullable(group).ifPresent(request::setGroup);
+            if (groups.size() == 1 && groups.getFirst().isBlank()) {
+                request.setGroup("");
+            } else {
+                request.addAllGroups(groups);
+            }
             Optional.ofNullable(card).ifPresent(request::setCard);
             Optional.ofNullable(email).ifPresent(request::setEmail);
             Optional.ofNullable(language).ifPresent(request::setLanguage);
@@ -490,7 +495,7 @@ final class UserCommand {
                 user.getStudentId(),
                 user.getName(),
                 formatRole(user, places),
-                user.getGroup().isEmpty() ? "-" : user.getGroup(),
+                formatGroups(user),
                 TimeText.format(user.getCreateTime()),
                 formatMayReserve(user, places));
     }
@@ -531,5 +536,9 @@ final class UserCommand {
         // Show a manager as "staff of <branches>", because scripts expect that text.
         boolean showsRoleName = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
         return (showsRoleName ? staffRoleName : "staff") + " of " + places.branchNames(user.getStaffBranchesList());
+    }
+
+    static String formatGroups(User user) {
+        return user.getGroupsCount() == 0 ? "-" : String.join("; ", user.getGroupsList());
     }
 }

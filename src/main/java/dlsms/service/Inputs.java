@@ -82,7 +82,7 @@ public final class Inputs {
     public static Optional<Failure> place(Scope scope) {
         return text(TextRule.BRANCH, scope.branch())
                 .or(() -> text(TextRule.AREA, scope.area()))
-                .or(() -> text(TextRule.GROUP, scope.group()))
+                .or(() -> text(TextRule.GROUP, scope.groups().text()))
                 .or(() -> scope.branch().isEmpty() && !scope.area().isEmpty()
                         ? Optional.of(Failure.Invalid.of(
                                 Failure.InvalidReason.BAD_VALUE, "branch", "branch must be given where area is"))

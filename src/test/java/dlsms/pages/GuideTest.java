@@ -52,6 +52,20 @@ class GuideTest {
         assertThat(Files.readString(page)).doesNotContainPattern(CODE);
     }
 
+    /** The page "Rules" lists a rule without a value only after a search, or after "Show all rules". */
+    @ParameterizedTest
+    @MethodSource("pages")
+    void everyTaskThatSetsARuleSaysToSearchForIt(Path page) throws IOException {
+        List<String> labels = Translations.bundled().choose("en").sections().get("staff").entrySet().stream()
+                .filter(text -> text.getKey().startsWith("rules.label-"))
+                .map(text -> "**" + text.getValue() + "**")
+                .toList();
+
+        assertThat(Files.readString(page).replaceAll("\\s+", " ").split(" ## "))
+                .filteredOn(task -> labels.stream().anyMatch(task::contains))
+                .allSatisfy(task -> assertThat(task).containsPattern("[Ss]earch|Show all rules"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Shut seats", "close seats", "Reserve for somebody", "Shut and cancel 1 reservation", "…"})
     void aWrongLabelIsFound(String label) {

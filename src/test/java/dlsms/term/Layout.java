@@ -2,6 +2,7 @@ package dlsms.term;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.Groups;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.PushSubscription;
@@ -179,7 +180,8 @@ final class Layout {
         people.add(person);
         setup.add(new LibraryCommand.Register(person.name(), person.name(), "hash", Role.STUDENT));
         String group = kind.isGreedy() && random.chance(50) ? "guest" : random.chance(10) ? "doctoral" : "student";
-        UserChange change = UserChange.ofBasicFields(Optional.empty(), Optional.empty(), Optional.of(group));
+        Groups groups = people.size() % 4 == 0 ? Groups.of("access", group) : Groups.of(group);
+        UserChange change = UserChange.NONE.withGroups(Optional.of(groups));
         setup.add(new LibraryCommand.ChangeUser(
                 person.id(),
                 kind == Person.Kind.DESK_ASSISTANT

@@ -196,6 +196,8 @@ final class RuleMix {
 
     /** These rules refuse so much that they would leave little to judge if they applied everywhere. */
     private void addAnnexRestrictions() {
+        set(Scope.ALL.of("access"), 40, BookingRule.AWAY_MINUTES, 45, 90);
+        set(Scope.ALL.of("doctoral"), 40, BookingRule.AWAY_MINUTES, 20, 60);
         var annex = new Scope(Layout.ANNEX, "");
         set(annex, 15, BookingRule.ONLY_FOR_NOW, 1);
         set(annex, 15, BookingRule.AHEAD_HOURS_MAX, 2, 36);

@@ -4,6 +4,7 @@ import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Actor;
+import dlsms.core.model.Groups;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.OwnFeatures;
@@ -38,6 +39,7 @@ import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.settings.Preconditions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -106,15 +108,17 @@ final class Staff {
                         0.5,
                         dice -> service.send(new LibraryCommand.ChangeUser(
                                 pages.anyPerson(dice),
-                                UserChange.ofBasicFields(
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.of(dice.oneOf(List.of("student", "student", "doctoral", "guest"))))))),
+                                UserChange.NONE.withGroups(Optional.of(dice.oneOf(List.of(
+                                        Groups.of("student"),
+                                        Groups.of("student", "access"),
+                                        Groups.of("access", "doctoral"),
+                                        Groups.of("doctoral", "guest")))))))),
                 new RandomEvent(
                         "blocks",
                         1,
                         dice -> service.send(new LibraryCommand.ChangeUser(
-                                pages.anyPerson(dice), UserChange.NONE.withBlocked(Optional.of(true))))),
+                                pages.anyPerson(dice),
+                                UserChange.NONE.withBlocked(Optional.of(true)).with(blockOptions(dice))))),
                 new RandomEvent(
                         "unblocks",
                         3,
@@ -341,5 +345,12 @@ final class Staff {
                 Scope.of(seat),
                 dice.chance(50) ? Optional.of(seat.id()) : Optional.empty(),
                 new Picture.Change(Optional.of(dice.chance(70) ? upload : Picture.Upload.NONE), new TreeMap<>())));
+    }
+
+    private UserChange.BlockOptions blockOptions(SeededRandom dice) {
+        Optional<Instant> until = dice.chance(50)
+                ? Optional.of(service.now().plus(Duration.ofHours(dice.between(1, 30))))
+                : Optional.empty();
+        return new UserChange.BlockOptions(until, dice.chance(30));
     }
 }

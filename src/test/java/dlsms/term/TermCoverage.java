@@ -7,7 +7,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatPreference;
-import dlsms.core.model.User;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.LendingCommand;
@@ -145,7 +144,8 @@ final class TermCoverage {
             if (change.before().isEmpty()
                     && change.record() instanceof Reservation made
                     && !step.actor().isStaff()) {
-                Scope scope = Scope.of(state.seat(made.seat()).orElseThrow()).of(User.groupOf(state.user(made.user())));
+                Scope scope =
+                        state.rules().scopeFor(Scope.of(state.seat(made.seat()).orElseThrow()), made.user());
                 state.rules().at(scope, made.slot().start()).rules().forEach(unusedRules::remove);
             }
         });

@@ -6,6 +6,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.DrawEntry;
+import dlsms.core.model.Groups;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTextFormat;
 import dlsms.core.model.Scope;
@@ -94,16 +95,16 @@ record UserView(SimulatedService service, Person person) {
         return service.state()
                 .rules()
                 .at(
-                        new Scope(seat.branch(), seat.area(), group(reservation.user())),
+                        new Scope(seat.branch(), seat.area(), groups(reservation.user())),
                         reservation.slot().start());
     }
 
     private Scope scope(String branch, String area) {
-        return new Scope(branch, area, group(person.id()));
+        return new Scope(branch, area, groups(person.id()));
     }
 
-    private String group(UserId user) {
-        return User.groupOf(service.state().user(user));
+    private Groups groups(UserId user) {
+        return User.groupsOf(service.state().user(user));
     }
 
     /** Returns the next day whose draw can still be entered. */

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { ruleLists } from '/shared/domain/rule-texts.js';
 import { markupOf } from '../environment.js';
 
-const textOf = (rules) => markupOf(ruleLists(rules, ''));
+const textOf = (rules) => markupOf(ruleLists(rules, []));
 
 test('no extension is promised where none is possible', () => {
   const rules = { minutes_max: 60, extra_minutes: 30, extend_within_minutes: 15, extensions_max: 1 };
@@ -34,7 +34,7 @@ test('users who can only sit down always check in', () => {
 
 test('nobody can reserve on their own if a guest must confirm', () => {
   const sources = [{ rule: 'people_min', first_day: '2027-02-01', last_day: '2027-02-28' }];
-  const laterText = (rules) => markupOf(ruleLists({ people_min: 1, sources, ...rules }, '', '2027-02-01'));
+  const laterText = (rules) => markupOf(ruleLists({ people_min: 1, sources, ...rules }, [], '2027-02-01'));
   assert.match(laterText({}), /on your own/);
   assert.doesNotMatch(laterText({ confirmations_min: 1 }), /on your own/);
 });

@@ -51,7 +51,7 @@ test('rules use the singular for every number', () => {
     pause_days: 1,
     further_pause_days: '1',
   };
-  const text = markupOf(ruleLists(rules, ''));
+  const text = markupOf(ruleLists(rules, []));
   assert.match(text, /1 min before/);
   assert.match(text, /1 day/);
   assert.doesNotMatch(text, /minutes|days|\{/);

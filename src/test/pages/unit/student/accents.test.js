@@ -6,14 +6,14 @@ import * as session from '/student/state/session.js';
 import { findByName } from '/student/presence/scan.js';
 
 test('only the server decides whether the booking rules admit a group', () => {
-  session.setUser({ role: 'STUDENT', group: 'invité' });
+  session.setUser({ role: 'STUDENT', groups: ['law', 'invité'] });
   assert.equal(exclusionReason({ groups_excluded: 'invité' }), undefined);
   assert.ok(exclusionReason({ groups_only: 'invite', group_refusal: 'ONLY_FOR_GROUPS' }));
   assert.ok(exclusionReason({ groups_excluded: 'invité', group_refusal: 'NOT_FOR_GROUP' }));
 });
 
 test('allocations ignore the case of a group, but not its accents', () => {
-  session.setUser({ role: 'STUDENT', group: 'invité' });
+  session.setUser({ role: 'STUDENT', groups: ['law', 'invité'] });
   assert.equal(isForMyGroup({ groups: ['INVITÉ'] }), true);
   assert.equal(isForMyGroup({ groups: ['invite'] }), false);
 });

@@ -2,6 +2,7 @@ package dlsms.core.codec;
 
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.AccountFlag;
+import dlsms.core.model.Groups;
 import dlsms.core.model.LibraryDetail;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlaceNameField;
@@ -53,11 +54,17 @@ final class ChangeDescriptions {
     }
 
     static String of(UserChange change) {
+        var texts = new TreeMap<>(change.texts());
+        texts.computeIfPresent(ProfileField.GROUP, (_, text) -> String.join("; ", new Groups(text).names()));
         return new ChangeDescriptions()
                 .add("name", change.name())
                 .add("role", change.role())
-                .add(change.texts(), ProfileField::fieldName)
+                .add(texts, ProfileField::fieldName)
                 .add(change.flags(), AccountFlag::fieldName)
+                .add("until", change.blockOptions().until())
+                .add(
+                        "cancel reservations",
+                        change.blockOptions().cancelsReservations() ? Optional.of(true) : Optional.empty())
                 .add("forgive no-shows", change.forgive() ? Optional.of(true) : Optional.empty())
                 .add(
                         "staff in",

@@ -111,6 +111,8 @@ public final class ErasureFilter {
         if (user.hasStanding()) {
             record.getStandingBuilder()
                     .clearGroup()
+                    .clearFormerGroups()
+                    .clearBlockReason()
                     .clearCard()
                     .clearEmail()
                     .clearLanguage()

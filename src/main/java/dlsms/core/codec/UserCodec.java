@@ -3,6 +3,7 @@ package dlsms.core.codec;
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.EndedSessions;
 import dlsms.core.model.ProfileField;
@@ -78,6 +79,7 @@ public final class UserCodec {
                 .addAllImportedBlocks(details.access().importedBlocks().stream()
                         .map(Enum::name)
                         .toList())
+                .setBlockReason(details.access().block().reason())
                 .setCalendarRenewals(details.access().calendarRenewals())
                 .setIdChanges(details.access().idChanges())
                 .setEmailChanges(details.access().emailChanges())
@@ -88,6 +90,7 @@ public final class UserCodec {
                 .ifPresent(accepted -> record.setTermsVersion(accepted.version())
                         .setTermsAccepted(Micros.of(accepted.time()))
                         .setTermsLanguage(accepted.language()));
+        details.access().block().until().map(Micros::of).ifPresent(record::setBlockedUntil);
         Assignment assignment = details.access().assignment();
         if (assignment.hasExplicitRole()) {
             record.setAssignment(encode(assignment));
@@ -136,6 +139,9 @@ public final class UserCodec {
                         details.getImportedBlocksList().stream()
                                 .map(BlockCause::valueOf)
                                 .toList(),
+                        new Block(
+                                details.getBlockReason(),
+                                ValueCodec.optionalInstant(details.hasBlockedUntil(), details.getBlockedUntil())),
                         details.getCalendarRenewals(),
                         details.getIdChanges(),
                         details.getEmailChanges(),
@@ -201,6 +207,8 @@ public final class UserCodec {
 
     private static ChangeUser.Builder encode(UserChange change) {
         var encoded = ChangeUser.newBuilder().setForgive(change.forgive()).setUnlink(change.unlink());
+        encoded.setCancelReservations(change.blockOptions().cancelsReservations());
+        change.blockOptions().until().map(Micros::of).ifPresent(encoded::setBlockedUntil);
         change.name().ifPresent(encoded::setName);
         change.role().ifPresent(role -> encoded.setStaff(role == Role.STAFF).setOperator(role == Role.OPERATOR));
         NamedFieldCodec.write(change.texts(), encoded);
@@ -223,7 +231,10 @@ public final class UserCodec {
                 change.getForgive(),
                 change.hasBranches() ? Optional.of(decode(change.getBranches())) : Optional.empty(),
                 change.hasStudentId() ? Optional.of(change.getStudentId()) : Optional.empty(),
-                change.getUnlink());
+                change.getUnlink(),
+                new UserChange.BlockOptions(
+                        ValueCodec.optionalInstant(change.hasBlockedUntil(), change.getBlockedUntil()),
+                        change.getCancelReservations()));
     }
 
     static LinkPerson encode(LibraryCommand.LinkPerson command) {

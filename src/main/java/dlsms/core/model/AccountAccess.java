@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  * @param rightsBlocked true if the account is blocked and the block also disables its staff rights. A stored block
  *     without this flag leaves the staff rights in force
  * @param importedBlocks why imports have blocked the account. Only staff can lift a block without such a cause
+ * @param block the reason and end of a block by staff
  * @param calendarRenewals a number that increases whenever the user's calendar gets a new URL
  * @param idChanges the number of times that the student ID was replaced; see {@link Guest#revision}
  * @param emailChanges the number of times that the email address was replaced or removed
@@ -26,6 +27,7 @@ public record AccountAccess(
         Assignment assignment,
         boolean rightsBlocked,
         List<BlockCause> importedBlocks,
+        Block block,
         int calendarRenewals,
         int idChanges,
         int emailChanges,
@@ -38,6 +40,7 @@ public record AccountAccess(
             Assignment.NONE,
             false,
             List.of(),
+            Block.NONE,
             0,
             0,
             0,
@@ -51,6 +54,7 @@ public record AccountAccess(
     public AccountAccess {
         assignment = Defaults.shared(assignment, Assignment.NONE);
         importedBlocks = List.copyOf(importedBlocks);
+        block = Defaults.shared(block, Block.NONE);
         endedSessions = Defaults.shared(endedSessions, EndedSessions.NONE);
     }
 
@@ -64,6 +68,10 @@ public record AccountAccess(
 
     public AccountAccess withImportedBlocks(List<BlockCause> value) {
         return copyWith(copy -> copy.importedBlocks = value);
+    }
+
+    public AccountAccess with(Block value) {
+        return copyWith(copy -> copy.block = value);
     }
 
     /**
@@ -110,6 +118,7 @@ public record AccountAccess(
                 copy.assignment,
                 copy.rightsBlocked,
                 copy.importedBlocks,
+                copy.block,
                 copy.calendarRenewals,
                 copy.idChanges,
                 copy.emailChanges,
@@ -127,6 +136,7 @@ public record AccountAccess(
         Assignment assignment = assignment();
         boolean rightsBlocked = rightsBlocked();
         List<BlockCause> importedBlocks = importedBlocks();
+        Block block = block();
         int calendarRenewals = calendarRenewals();
         int idChanges = idChanges();
         int emailChanges = emailChanges();
@@ -146,6 +156,7 @@ public record AccountAccess(
             hash.add("rights blocked");
         }
         importedBlocks.forEach(cause -> hash.add("imported block").add(cause.name()));
+        block.hashInto(hash);
         if (calendarRenewals > 0) {
             hash.add("calendar").add(calendarRenewals);
         }

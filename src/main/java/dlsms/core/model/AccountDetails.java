@@ -58,9 +58,8 @@ public record AccountDetails(
         subscriptions = List.copyOf(subscriptions);
     }
 
-    /** Returns the group whose booking rules apply to the user, or an empty string if only the general rules apply. */
-    public String group() {
-        return profile.get(ProfileField.GROUP);
+    public Groups groups() {
+        return new Groups(profile.get(ProfileField.GROUP));
     }
 
     /** Returns the library card number, or an empty string if it is unknown. */

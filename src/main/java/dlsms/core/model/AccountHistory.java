@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param charges the no-shows and meetings that count towards the user's quotas, oldest first
  * @param problemReportTimes when the user last reported seats as occupied or broken, oldest first
  * @param missedMeetings the latest missed room reservations that the user had confirmed as a guest
- * @param formerGroups the groups that the user was in, oldest first, in which reports count their earlier use
+ * @param formerGroups the groups that were the user's first, oldest first, in which reports count their earlier use
  */
 public record AccountHistory(
         List<PeriodUsage> uses,

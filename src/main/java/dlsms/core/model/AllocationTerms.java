@@ -67,19 +67,22 @@ public record AllocationTerms(
             }
             return groups.isEmpty()
                             || groups.stream()
-                                    .anyMatch(group -> TypedText.areEquivalent(
-                                            user.details().group(), group))
+                                    .anyMatch(group -> includes(user.details().groups(), group))
                     ? Optional.empty()
                     : Optional.of(Refusal.ALLOCATION_FOR_GROUPS.rejected("groups", String.join(", ", groups)));
         }
 
-        public int weightOf(String group) {
-            for (Map.Entry<String, Integer> weight : weights.entrySet()) {
-                if (TypedText.areEquivalent(group, weight.getKey())) {
-                    return weight.getValue();
-                }
-            }
-            return 1;
+        /** Returns the highest weight of the groups. */
+        public int weightOf(Groups userGroups) {
+            return weights.entrySet().stream()
+                    .filter(weight -> includes(userGroups, weight.getKey()))
+                    .mapToInt(Map.Entry::getValue)
+                    .max()
+                    .orElse(1);
+        }
+
+        private static boolean includes(Groups userGroups, String group) {
+            return userGroups.names().stream().anyMatch(own -> TypedText.areEquivalent(own, group));
         }
     }
 

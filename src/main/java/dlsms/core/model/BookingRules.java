@@ -103,6 +103,15 @@ public record BookingRules(
         return textValue(rule).map(RuleTextFormat::splitItems).orElse(List.of());
     }
 
+    /** Returns the groups that these rules are for, admit or exclude. */
+    public Stream<String> namedGroups() {
+        return Stream.of(
+                        scope.groups().names(),
+                        listValue(BookingRule.GROUPS_ONLY),
+                        listValue(BookingRule.GROUPS_EXCLUDED))
+                .flatMap(List::stream);
+    }
+
     /** Returns all rules that are set. */
     public Stream<BookingRule> rules() {
         return Stream.concat(values.keySet().stream(), terms.texts().keySet().stream());

@@ -46,11 +46,11 @@ public sealed interface LibraryEvent
             return Optional.of(this);
         }
 
-        /** Returns the user's id if this event changes a user's group. */
+        /** Returns the user's id if this event changes a user's groups. */
         public Optional<UserId> userWithNewGroup() {
             return record() instanceof User user
                             && before.orElse(user) instanceof User old
-                            && !old.details().group().equals(user.details().group())
+                            && !old.details().groups().equals(user.details().groups())
                     ? Optional.of(user.id())
                     : Optional.empty();
         }

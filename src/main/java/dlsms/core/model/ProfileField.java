@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * {@code command.proto} and {@code accounts.proto}, and a column in PostgreSQL; tests report any that are missing.
  */
 public enum ProfileField implements TextField {
-    /** The user's group, such as doctoral, which can have its own booking rules. Case-insensitive. */
+    /** The user's groups, such as doctoral, in the stored form of {@link Groups}. */
     GROUP(TextRule.GROUP),
     /** The number of the library card. */
     CARD(TextRule.CARD),
@@ -70,6 +70,9 @@ public enum ProfileField implements TextField {
 
     @Override
     public Optional<String> validate(String text) {
+        if (this == GROUP) {
+            return Groups.validate(new Groups(text).names());
+        }
         return rule.problem(text)
                 .or(() -> text.isEmpty() || pattern.matcher(text.strip()).matches()
                         ? Optional.empty()
@@ -78,7 +81,10 @@ public enum ProfileField implements TextField {
 
     /** Normalizes user input for storage. */
     public String normalize(String input) {
+        if (this == GROUP) {
+            return Groups.of(new Groups(input).names()).text();
+        }
         String normalized = TypedText.clean(input);
-        return this == GROUP || this == LANGUAGE ? normalized.toLowerCase(Locale.ROOT) : normalized;
+        return this == LANGUAGE ? normalized.toLowerCase(Locale.ROOT) : normalized;
     }
 }

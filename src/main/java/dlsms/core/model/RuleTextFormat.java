@@ -81,7 +81,7 @@ public enum RuleTextFormat {
                         .filter(text ->
                                 text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= SUSPENSION_DAYS_MAX);
             case GROUPS ->
-                Optional.of(ProfileField.GROUP.normalize(item))
+                Optional.of(Groups.normalizeName(item))
                         .filter(group -> TextRule.GROUP.validateRequired(group).isEmpty());
             case NETWORKS ->
                 Optional.of(lowerCase)

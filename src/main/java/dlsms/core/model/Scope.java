@@ -8,15 +8,19 @@ import java.util.stream.Stream;
  *
  * @param branch a branch, or empty for the whole library
  * @param area an area, or empty for the whole branch
- * @param group a group of users, or empty for everybody
+ * @param groups empty for everybody. A setting is for at most one group, but a user's rules are looked up for several
  */
-public record Scope(String branch, String area, String group) implements Comparable<Scope> {
+public record Scope(String branch, String area, Groups groups) implements Comparable<Scope> {
 
     public static final Scope ALL = new Scope("", "");
 
     /** Creates a scope that applies to all users. */
     public Scope(String branch, String area) {
-        this(branch, area, "");
+        this(branch, area, Groups.NONE);
+    }
+
+    public Scope(String branch, String area, String group) {
+        this(branch, area, new Groups(group));
     }
 
     /** Returns the scope of the seat's area. */
@@ -29,15 +33,25 @@ public record Scope(String branch, String area, String group) implements Compara
         return new Scope(branch, area, userGroup);
     }
 
-    /** Returns this scope followed by its enclosing scopes. Scopes for a group come before those for everybody. */
+    /** Returns the group, or the first of several. It is empty for everybody. */
+    public String group() {
+        return groups.first();
+    }
+
+    /**
+     * Returns this scope followed by its enclosing scopes, in order of precedence: all places for the first group, then
+     * for each further group, and then for everybody.
+     */
     public List<Scope> selfAndEnclosingScopes() {
         List<Scope> places = branch.isEmpty()
                 ? List.of(ALL)
                 : area.isEmpty() ? List.of(new Scope(branch, ""), ALL) : List.of(of(""), new Scope(branch, ""), ALL);
-        return group.isEmpty()
-                ? places
-                : Stream.concat(places.stream().map(place -> place.of(group)), places.stream())
-                        .toList();
+        if (groups.isEmpty()) {
+            return places;
+        }
+        Stream<Scope> forGroups =
+                groups.names().stream().flatMap(group -> places.stream().map(place -> place.of(group)));
+        return Stream.concat(forGroups, places.stream()).toList();
     }
 
     /** Returns whether the seat is in this scope. */
@@ -60,6 +74,6 @@ public record Scope(String branch, String area, String group) implements Compara
         // Written without a Comparator for speed: each command compares scopes many times.
         int order = branch.compareTo(other.branch);
         order = order == 0 ? area.compareTo(other.area) : order;
-        return order == 0 ? group.compareTo(other.group) : order;
+        return order == 0 ? groups.compareTo(other.groups) : order;
     }
 }

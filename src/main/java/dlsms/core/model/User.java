@@ -27,9 +27,8 @@ public record User(
     /** The prefix of an erased user's student ID. It is followed by the user's number. */
     public static final String ERASED_ID_PREFIX = "erased-";
 
-    /** Returns the group whose booking rules apply to the user, or an empty string if only the general rules apply. */
-    public static String groupOf(Optional<User> user) {
-        return user.map(each -> each.details().group()).orElse("");
+    public static Groups groupsOf(Optional<User> user) {
+        return user.isPresent() ? user.get().details().groups() : Groups.NONE;
     }
 
     /** Returns the placeholder for an erased account. It has no name, and nobody can sign in to it. */
@@ -89,14 +88,14 @@ public record User(
         return with(security().with(value));
     }
 
-    /** Returns the user's group at a moment. Imported use from before the account existed gets its first group. */
+    /** Returns the user's first group at a moment. Imported use from before the account existed gets the earliest. */
     public String groupAt(Instant moment) {
         return details.history().formerGroups().stream()
                 .filter(former ->
                         moment.isBefore(created) ? !former.group().isEmpty() : moment.isBefore(former.until()))
                 .map(AccountHistory.FormerGroup::group)
                 .findFirst()
-                .orElse(details.group());
+                .orElse(details.groups().first());
     }
 
     public User with(AccountHistory value) {
@@ -161,7 +160,7 @@ public record User(
                 || security().ownership() == Ownership.UNRECORDED
                         && details.signedOutTime().isEmpty()
                         && details.card().isEmpty()
-                        && details.group().isEmpty();
+                        && details.groups().isEmpty();
     }
 
     /** Returns a copy with a new password hash. Any one-time code is removed. */

@@ -3,6 +3,7 @@ package dlsms.core.notification;
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.Groups;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PlaceDetails;
@@ -31,7 +32,7 @@ import java.util.TreeSet;
  *
  * @param id its position among the notices
  * @param records the changes of booking rules and opening hours
- * @param formerGroups the previous group of each user whose group has changed
+ * @param formerGroups the previous groups of each user whose groups have changed
  * @param formerSeats the previous state of each seat that has another name or area
  * @param formerPlaces the previous state of each branch and area that has another name in some language
  * @param endedBreaks reservations whose break would have outlasted them, but is ended by the entry
@@ -41,7 +42,7 @@ public record RuleChange(
         NoticeId id,
         Instant time,
         List<LibraryEvent.Changed> records,
-        SortedMap<UserId, String> formerGroups,
+        SortedMap<UserId, Groups> formerGroups,
         SortedMap<SeatId, Seat> formerSeats,
         List<PlaceDetails> formerPlaces,
         List<Reservation> endedBreaks,
@@ -74,8 +75,8 @@ public record RuleChange(
             case BookingRules _, OpeningHours _ -> records.add(changed);
             case User user
             when before instanceof User old
-                    && !old.details().group().equals(user.details().group()) ->
-                formerGroups.putIfAbsent(user.id(), old.details().group());
+                    && !old.details().groups().equals(user.details().groups()) ->
+                formerGroups.putIfAbsent(user.id(), old.details().groups());
             case Seat seat
             when before instanceof Seat old
                     && !CalendarChanges.visibleFields(old).equals(CalendarChanges.visibleFields(seat)) ->

@@ -5,7 +5,6 @@ import dlsms.core.model.DrawEntry;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
-import dlsms.core.model.User;
 import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
@@ -137,8 +136,7 @@ record OwnSeatRuleLookup(
     }
 
     private Stream<BookingRules> forSeat(SeatId seat, Instant start) {
-        String group = User.groupOf(state.user(user));
         return state.seat(seat).stream()
-                .map(found -> state.rules().at(Scope.of(found).of(group), start));
+                .map(found -> state.rules().at(state.rules().scopeFor(Scope.of(found), user), start));
     }
 }

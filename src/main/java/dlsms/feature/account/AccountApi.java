@@ -1,13 +1,17 @@
 package dlsms.feature.account;
 
 import com.google.protobuf.Empty;
+import com.google.protobuf.Timestamp;
 import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.model.Block;
+import dlsms.core.model.Groups;
 import dlsms.core.model.Penalties;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.StaffRole;
+import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.Authenticators;
 import dlsms.integration.auth.PasswordSignInScope;
@@ -55,6 +59,8 @@ import dlsms.wire.v1.SignOutEverywhereRequest;
 import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
 import io.grpc.stub.StreamObserver;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -247,9 +253,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     @Override
     public void updateUser(UpdateUserRequest request, StreamObserver<User> to) {
         Replies.send(to, incoming -> {
-            UpdateUserRequest maskedRequest = UpdateMasks.apply(request);
+            UpdateUserRequest maskedRequest = UpdateMasks.apply(request, "groups");
             UserId id = accounts.resolve(incoming.read(), request.getUser());
-            UserChange change = toUserChange(maskedRequest, resolveAssignment(incoming, id, maskedRequest));
+            UserChange change = toUserChange(maskedRequest, resolveAssignment(incoming, id, maskedRequest))
+                    .withGroups(resolveGroups(incoming, id, maskedRequest));
             Call call = incoming.callWithInputHash(request).withReason(request.getReason());
             Optional<Failure> signInTooOld = guard.checkRecentSignIn(incoming.token());
             if (signInTooOld.isPresent() && change.changesAccess(accounts.get(incoming.read(), id))) {
@@ -280,6 +287,33 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         return Optional.of(toAssignment(request.getStaffOf(), defaultRole));
     }
 
+    /** Returns the groups that the request asks for. A client that knows only of one group keeps the user's others. */
+    private Optional<Groups> resolveGroups(CallContext incoming, UserId user, UpdateUserRequest request) {
+        Inputs.check(
+                Inputs.text(TextRule.GROUP, request.getGroup()),
+                Groups.validate(request.getGroupsList()).map(text -> Inputs.invalid("groups", text)));
+        Groups first = Groups.of(request.getGroup());
+        if (request.getGroupsCount() > 0
+                || request.getUpdateMask().getPathsList().contains("groups")) {
+            Groups all = Groups.of(request.getGroupsList());
+            Inputs.check(Inputs.require(
+                    !request.hasGroup() || first.first().equals(all.first()),
+                    "group",
+                    "group must be the first of groups"));
+            return Optional.of(all);
+        }
+        if (first.isEmpty()) {
+            return request.hasGroup() ? Optional.of(Groups.NONE) : Optional.empty();
+        }
+        List<String> names = new ArrayList<>(first.names());
+        names.addAll(accounts.get(incoming.read(), user)
+                .details()
+                .groups()
+                .withoutFirst()
+                .names());
+        return Optional.of(Groups.of(names));
+    }
+
     private static Assignment toAssignment(Branches given, StaffRole defaultRole) {
         if (given.getRole() == dlsms.wire.v1.StaffRole.UNRECOGNIZED) {
             throw Inputs.badValue("staff_of", "staff_of has an unknown role");
@@ -298,7 +332,15 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 request.getForgiveNoShows(),
                 assignment,
                 request.hasStudentId() ? Optional.of(request.getStudentId()) : Optional.empty(),
-                request.getUnlink());
+                request.getUnlink(),
+                new UserChange.BlockOptions(toBlockEnd(request), request.getCancelReservations()));
+    }
+
+    /** An update mask that names the field without a value sets it to the default, which means no end. */
+    private static Optional<Instant> toBlockEnd(UpdateUserRequest request) {
+        return request.getBlockedUntilTime().equals(Timestamp.getDefaultInstance())
+                ? Optional.empty()
+                : Optional.of(Convert.instant("blocked_until_time", request.getBlockedUntilTime()));
     }
 
     @Override
@@ -454,6 +496,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .forEach(each -> message.addPermissions(each.name().toLowerCase(Locale.ROOT)));
         user.details().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
         NamedFieldCodec.write(user.details(), message);
+        message.setGroup(user.details().groups().first())
+                .addAllGroups(user.details().groups().names());
         user.security().secondFactor().ifPresent(any -> message.setSecondFactor(true));
         user.security()
                 .keys()
@@ -472,14 +516,29 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         Optional.of(user.details().profile().pageLanguage())
                 .filter(tag -> !tag.isEmpty())
                 .ifPresent(message::setPageLanguage);
-        user.details().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
+        Block block = user.details().access().block();
+        Optional.of(block.reason()).filter(reason -> !reason.isEmpty()).ifPresent(message::setBlockReason);
+        block.until().map(Convert::timestamp).ifPresent(message::setBlockedUntilTime);
+        user.details()
+                .access()
+                .importedBlocks()
+                .forEach(cause -> message.addBlockColumns(cause.name().toLowerCase(Locale.ROOT)));
+        user.details()
+                .pausedUntil()
+                .ifPresent(until -> message.setPausedUntilTime(Convert.timestamp(until))
+                        .addAllPausedForTimes(user.details().history().suspensionCauses().stream()
+                                .map(Convert::timestamp)
+                                .toList()));
         for (Penalties localPenalties : user.details().history().localPenalties()) {
             localPenalties
                     .pausedUntil()
                     .ifPresent(until -> message.addLocalSuspensionsBuilder()
                             .setBranch(localPenalties.place().branch())
                             .setArea(localPenalties.place().area())
-                            .setEndTime(Convert.timestamp(until)));
+                            .setEndTime(Convert.timestamp(until))
+                            .addAllPausedForTimes(localPenalties.suspensionCauses().stream()
+                                    .map(Convert::timestamp)
+                                    .toList()));
         }
         return message.build();
     }

@@ -87,7 +87,8 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
                     .setName(user.name())
                     .setRole(dlsms.wire.v1.User.Role.STUDENT)
                     .setCreateTime(Convert.timestamp(user.created()))
-                    .setGroup(user.details().group())
+                    .setGroup(user.details().groups().first())
+                    .addAllGroups(user.details().groups().names())
                     .setEmail(user.details().profile().get(ProfileField.EMAIL));
             user.lifecycle().expiresAt().map(Convert::timestamp).ifPresent(userMessage::setEndTime);
         }

@@ -24,7 +24,7 @@ public record AccountFilter(String role, String group, boolean onlySuspended) {
 
     boolean matches(User user, Instant now) {
         return (role.isEmpty() || role.equals(user.effectiveRoleName()))
-                && (group.isEmpty() || group.equalsIgnoreCase(user.details().group()))
+                && (group.isEmpty() || user.details().groups().names().stream().anyMatch(group::equalsIgnoreCase))
                 && (!onlySuspended || isSuspended(user, now));
     }
 

@@ -13,11 +13,16 @@ import dlsms.service.Inputs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lists the accounts that match a search, for staff. Thread-safe. */
 final class AccountLists {
 
+    /** Desk staff find people rather than list them, so their search has one short page. */
+    private static final int DESK_RESULTS_MAX = 20;
+
     private final Gateway gateway;
+    private final ReservingUsers reservingUsers = new ReservingUsers();
     private final AccountSearch search = new AccountSearch();
 
     AccountLists(Gateway gateway) {
@@ -36,6 +41,9 @@ final class AccountLists {
         Inputs.check(Inputs.require(
                 filter.hasValidRole(), "role", "role must be one of " + String.join(", ", AccountFilter.ROLES)));
         Snapshot snapshot = gateway.read(call, state -> takeSnapshot(state, call, query));
+        if (!mayList(call)) {
+            return afterId.value() > 0 ? List.of() : findAtDesk(call, snapshot, query, filter);
+        }
         if (!query.isEmpty()) {
             Accounts.logDeskLookup(call, snapshot.named().map(User::id));
         }
@@ -45,6 +53,23 @@ final class AccountLists {
                     .toList();
             return search.find(users, query, snapshot.named(), afterId, limit);
         });
+    }
+
+    /** Returns the account with this ID or card, followed by those of the branches' users that have this name. */
+    private List<User> findAtDesk(Call call, Snapshot snapshot, String query, AccountFilter filter) {
+        List<User> byName = snapshot.branchUsers().isEmpty()
+                ? List.of()
+                : Blocking.compute(() -> search.findByName(visibleUsers(snapshot), query, DESK_RESULTS_MAX));
+        List<User> matches = Stream.concat(snapshot.named().stream(), byName.stream())
+                .distinct()
+                .limit(DESK_RESULTS_MAX)
+                .toList();
+        if (matches.isEmpty() && !query.isEmpty()) {
+            Accounts.logDeskLookup(call, Optional.empty());
+        }
+        matches.forEach(user -> Accounts.logDeskLookup(call, Optional.of(user.id())));
+        Instant now = gateway.now();
+        return matches.stream().filter(user -> filter.matches(user, now)).toList();
     }
 
     /**
@@ -91,7 +116,7 @@ final class AccountLists {
     private static Snapshot takeSnapshot(LibraryState state, Call call, String query) {
         Rights rights = call.actor().rights();
         Optional<User> named = state.userByStudentId(query).or(() -> state.userByField(ProfileField.CARD, query));
-        if (!mayList(call)) {
+        if (!mayList(call) && !AccountSearch.isNameQuery(query)) {
             return new Snapshot(named.stream().toList(), named, Optional.empty());
         }
         return new Snapshot(
@@ -103,7 +128,7 @@ final class AccountLists {
     /** Returns the accounts that the caller may see, ordered by number. Too slow for the main loop. */
     private List<User> visibleUsers(Snapshot snapshot) {
         return snapshot.branchUsers()
-                .map(people -> people.toFilter(gateway.machine(), gateway.now()))
+                .map(people -> people.toFilter(reservingUsers, gateway.machine(), gateway.now()))
                 .map(isListed -> isListed.or(user -> snapshot.named().orElse(null) == user))
                 .map(isVisible -> snapshot.users().stream().filter(isVisible).toList())
                 .orElse(snapshot.users());

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  */
 final class AccountSearch {
 
+    private static final int NAME_LETTERS_MIN = 2;
+
     private final ConcurrentHashMap<UserId, IndexedUser> cache = new ConcurrentHashMap<>();
 
     /** @param text the user's searchable fields, normalized by {@link SearchText#normalize} */
@@ -40,9 +42,7 @@ final class AccountSearch {
      * @param named a user who is included even if the query doesn't match
      */
     List<User> find(Collection<User> users, String query, Optional<User> named, UserId afterId, int limit) {
-        List<String> words = Stream.of(SearchText.normalize(query).split(" "))
-                .filter(word -> !word.isEmpty())
-                .toList();
+        List<String> words = words(query);
         return users.stream()
                 .filter(user -> user.id().compareTo(afterId) > 0)
                 .filter(user -> words.isEmpty()
@@ -50,6 +50,34 @@ final class AccountSearch {
                         || words.stream().allMatch(searchText(user)::contains))
                 .limit(limit)
                 .toList();
+    }
+
+    /** Like {@link #find}, but ignores student IDs and cards. */
+    List<User> findByName(Collection<User> users, String query, int limit) {
+        List<String> words = words(query);
+        return users.stream()
+                .filter(user -> words.stream().allMatch(searchText(user)::contains))
+                .filter(user -> words.stream().allMatch(nameText(user)::contains))
+                .limit(limit)
+                .toList();
+    }
+
+    static boolean isNameQuery(String query) {
+        return SearchText.normalize(query)
+                        .codePoints()
+                        .filter(Character::isLetter)
+                        .count()
+                >= NAME_LETTERS_MIN;
+    }
+
+    private static List<String> words(String query) {
+        return Stream.of(SearchText.normalize(query).split(" "))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    private static String nameText(User user) {
+        return SearchText.normalize(user.name()) + "\n" + SearchText.normalizeExpandingUmlauts(user.name());
     }
 
     static List<User> findWithSharedCard(List<User> users, UserId afterId, int limit) {

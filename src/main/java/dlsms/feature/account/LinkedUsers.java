@@ -63,9 +63,7 @@ final class LinkedUsers {
     private User updateIfChanged(Call call, Person person, ExternalIdentity identity, User user) {
         boolean isUpToDate = TypedText.areEquivalent(user.studentId(), person.studentId())
                 && person.role().filter(role -> role != user.role()).isEmpty()
-                && person.group()
-                        .filter(group -> !group.equals(user.details().group()))
-                        .isEmpty()
+                && ClaimedGroups.areStored(person, user)
                 && UniversityUsers.newEmail(person, Optional.of(user)).isEmpty()
                 && UniversityUsers.newAssignment(person, Optional.of(user)).isEmpty();
         if (isUpToDate) {
@@ -92,7 +90,8 @@ final class LinkedUsers {
 
     private static LibraryCommand.LinkPerson linkCommand(
             Person person, ExternalIdentity identity, Optional<User> existingUser, String proof) {
-        var universityData = UserChange.ofBasicFields(Optional.empty(), person.role(), person.group())
+        var universityData = UserChange.ofBasicFields(Optional.empty(), person.role(), Optional.empty())
+                .withGroups(ClaimedGroups.of(person))
                 .with(ProfileField.EMAIL, UniversityUsers.newEmail(person, existingUser))
                 .withAssignment(person.assignment());
         return new LibraryCommand.LinkPerson(identity, person.studentId(), person.name(), universityData, proof);

@@ -23,6 +23,7 @@ import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.Rooms;
 import dlsms.feature.reservations.Waitlist;
+import dlsms.feature.settings.BookingSettings;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.FailureException;
@@ -126,7 +127,7 @@ public final class Overviews {
     }
 
     /**
-     * @param scope the area and the user group; without a group, the caller's own group is used
+     * @param scope the area and the user group; without a group, the caller's own groups are used
      * @param from empty for the current opening day
      */
     DayRange listDays(Call call, Scope scope, Optional<LocalDate> from, int count) {
@@ -151,10 +152,7 @@ public final class Overviews {
     }
 
     private static Scope findPlace(LibraryState state, Call call, Scope scope) {
-        String group =
-                scope.group().isEmpty() ? User.groupOf(state.user(call.actor().user())) : scope.group();
-        Scope place =
-                state.places().find(scope.of(group)).orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
+        Scope place = BookingSettings.findScope(state, call, scope);
         if (!state.hasPlace(place.of(""))) {
             throw new FailureException(Refusal.AREA_UNKNOWN);
         }
@@ -175,17 +173,16 @@ public final class Overviews {
                 .toList();
         List<Scope> reservedAreas =
                 reservations.stream().map(each -> Scope.of(each.seat())).toList();
-        String group = User.groupOf(Optional.of(user));
         List<PlaceView> ownPlaces = Stream.concat(
                         reservedAreas.stream(), waiting.stream().map(each -> Waitlist.areaOf(state, each.entry())))
                 .distinct()
                 .filter(views.catalogue()::hasArea)
-                .map(area -> views.getOrCreate(state, area.of(group), now))
+                .map(area -> views.getOrCreate(state, state.rules().scopeFor(area, user.id()), now))
                 .toList();
         Optional<PlaceView> place = Optional.of(query)
                 .filter(requested -> !requested.ownOnly())
                 .map(requested -> views.catalogue().chooseArea(preferredPlaces(state, requested, reservedAreas)))
-                .map(area -> views.getOrCreate(state, area.of(group), now));
+                .map(area -> views.getOrCreate(state, state.rules().scopeFor(area, user.id()), now));
         var loans = LoanHints.of(state.loans(), user.id(), now);
         DailyDraws.UserEntries draws = DailyDraws.userEntries(state, Actor.of(user), user.id());
         List<Reservations.Detail> invitations = Rooms.invitations(state, Actor.of(user), user.id());

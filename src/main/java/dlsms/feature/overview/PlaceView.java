@@ -43,7 +43,9 @@ record PlaceView(
         List<BookingRules> otherAreaRules = catalogue
                 .areasOf(scope.branch())
                 .map(other -> state.rules()
-                        .resolve(other.of(scope.group()), state.rules().effectiveDay(other, now)))
+                        .resolve(
+                                state.rules().scopeFor(other, scope.groups()),
+                                state.rules().effectiveDay(other, now)))
                 .filter(other -> !other.sources().equals(rules.sources()))
                 .map(RuleBook.EffectiveRules::rules)
                 .toList();

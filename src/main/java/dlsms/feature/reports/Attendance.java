@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Counts check-ins, late check-ins and no-shows for a report. Confined to one thread. */
+/** Counts check-ins, late check-ins, no-shows and the use by group for a report. Confined to one thread. */
 public final class Attendance {
 
     /** The maximum number of user groups that a report lists. */
@@ -26,11 +26,11 @@ public final class Attendance {
     private final Map<Integer, Long> freedSecondsByDeadline = new HashMap<>();
     private final Map<Integer, Long> lateCheckInsByDeadline = new HashMap<>();
 
-    /** The numbers of used reservations and of no-shows. */
-    public record Counts(int used, int noShows) {
+    /** The numbers of used reservations and of no-shows, and the seat minutes in use. */
+    public record Counts(int used, int noShows, long usedMinutes) {
 
         Counts plus(Counts other) {
-            return new Counts(used + other.used, noShows + other.noShows);
+            return new Counts(used + other.used, noShows + other.noShows, usedMinutes + other.usedMinutes);
         }
     }
 
@@ -51,17 +51,21 @@ public final class Attendance {
      * Adds a reservation to its user's counts. Old reservations of which only anonymous totals remain have no user and
      * are not counted.
      *
-     * @param group the user's group at the time of the reservation
+     * @param group the user's first group at the time of the reservation, so that the groups add up to the total
      */
     void add(Reservation reservation, String group) {
         if (reservation.isContinued()) {
             return;
         }
         switch (reservation.asCountedInReports().status()) {
-            case CHECKED_IN, COMPLETED -> add(reservation.user(), group, new Counts(1, 0));
-            case NO_SHOW -> add(reservation.user(), group, new Counts(0, 1));
+            case CHECKED_IN, COMPLETED -> add(reservation.user(), group, new Counts(1, 0, 0));
+            case NO_SHOW -> add(reservation.user(), group, new Counts(0, 1, 0));
             case CONFIRMED, CANCELLED -> {}
         }
+    }
+
+    void addUsedMinutes(UserId user, String group, long minutes) {
+        add(user, group, new Counts(0, 0, minutes));
     }
 
     private void add(UserId user, String group, Counts counts) {
@@ -111,7 +115,7 @@ public final class Attendance {
         listed.put("", others);
         List<String> smallestFirst = listed.keySet().stream()
                 .filter(name -> !name.isEmpty())
-                .sorted(Comparator.comparingInt(name -> listed.get(name).size()))
+                .sorted(Comparator.comparingInt(name -> countPeople(listed.get(name))))
                 .toList();
         for (String name : smallestFirst) {
             if (isSmall(listed.get(name)) || isSmall(others)) {
@@ -130,7 +134,14 @@ public final class Attendance {
     }
 
     private static boolean isSmall(Map<UserId, Counts> members) {
-        return !members.isEmpty() && members.size() < GROUP_PEOPLE_MIN;
+        return !members.isEmpty() && countPeople(members) < GROUP_PEOPLE_MIN;
+    }
+
+    /** Leaves out those whose only use is part of a stay that counts in another period. */
+    private static int countPeople(Map<UserId, Counts> members) {
+        return (int) members.values().stream()
+                .filter(each -> each.used() + each.noShows() > 0)
+                .count();
     }
 
     /** Returns the effect of each alternative check-in deadline, shortest deadline first. */

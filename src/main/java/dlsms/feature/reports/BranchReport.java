@@ -222,12 +222,20 @@ public final class BranchReport {
         }
         countedReservationIds.set(reservation.number());
         Instant countedAt = history.countedAt(reservation);
+        User user = users.get(reservation.user());
+        String group = user == null ? "" : user.groupAt(countedAt);
         if (period.contains(countedAt)) {
-            User user = users.get(reservation.user());
-            attendance.add(reservation, user == null ? "" : user.groupAt(countedAt));
+            attendance.add(reservation, group);
         }
         String name = history.areaAt(seat, countedAt);
-        new ReservationFigures(history.days(name), now, tallyFor(name)).add(reservation, countedAt);
+        DayTotals.Tally areaTally = tallyFor(name);
+        DayTotals.Tally tally = (day, figure, key, amount) -> {
+            areaTally.add(day, figure, key, amount);
+            if (figure == Figure.USED_MINUTES && includes(name, day)) {
+                attendance.addUsedMinutes(reservation.user(), group, amount);
+            }
+        };
+        new ReservationFigures(history.days(name), now, tally).add(reservation, countedAt);
     }
 
     /** Adds the totals of a day. */

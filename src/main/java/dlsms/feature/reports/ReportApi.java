@@ -96,6 +96,7 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .forEach(group -> message.addGroups(GroupReport.newBuilder()
                         .setGroup(group.name())
                         .setUsed(group.counts().used())
+                        .setUsedMinutes(group.counts().usedMinutes())
                         .setNoShows(group.counts().noShows())));
         return withAttendance(message, report.figures().attendance()).build();
     }

@@ -6,7 +6,6 @@ import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
-import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.Proof;
@@ -64,7 +63,8 @@ public final class PresenceProofs {
         static Optional<AreaRules> of(LibraryState state, SeatId seat, UserId user, Instant start) {
             return state.seat(seat)
                     .map(Scope::of)
-                    .map(area -> new AreaRules(area, state.rules().at(area.of(User.groupOf(state.user(user))), start)));
+                    .map(area ->
+                            new AreaRules(area, state.rules().at(state.rules().scopeFor(area, user), start)));
         }
 
         public static Optional<AreaRules> of(LibraryState state, Reservation reservation) {

@@ -44,9 +44,11 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         Replies.send(to, incoming -> toListResponse(settings.all(incoming.read())));
     }
 
-    private static ListBookingRulesResponse toListResponse(List<dlsms.core.model.BookingRules> all) {
-        var response = ListBookingRulesResponse.newBuilder().setRevision(Revisions.ofRules(all));
-        for (dlsms.core.model.BookingRules each : all) {
+    private static ListBookingRulesResponse toListResponse(BookingSettings.SavedRules saved) {
+        var response = ListBookingRulesResponse.newBuilder()
+                .setRevision(Revisions.ofRules(saved.rules()))
+                .addAllEmptyGroups(saved.emptyGroups());
+        for (dlsms.core.model.BookingRules each : saved.rules()) {
             if (each.terms().weekdays().isEmpty()) {
                 response.addBookingRules(message(each));
             } else {
@@ -95,7 +97,8 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .setReservationCount(trial.reservations())
                 .setRefusedCount(trial.refusedCount())
                 .setReservedMinutes(trial.minutes())
-                .setFreedMinutes(trial.freedMinutes());
+                .setFreedMinutes(trial.freedMinutes())
+                .addAllEmptyGroups(trial.emptyGroups());
         trial.unevaluatedRules().forEach(rule -> message.addUntriedRules(rule.field()));
         trial.desksReached().forEach((rule, count) -> message.putDesksReached(rule.field(), count));
         trial.conflicts()

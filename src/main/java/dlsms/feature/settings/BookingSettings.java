@@ -6,10 +6,10 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.RuleTextFormat;
 import dlsms.core.model.Scope;
-import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.RuleBook;
+import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.TextRule;
 import dlsms.net.gate.Network;
 import dlsms.service.Call;
@@ -38,27 +38,38 @@ public final class BookingSettings {
         this.gateway = gateway;
     }
 
+    /** @param emptyGroups the groups that the rules name but nobody is in; empty unless the caller manages rules */
+    public record SavedRules(List<BookingRules> rules, List<String> emptyGroups) {}
+
     /** Returns each place's explicitly configured booking rules. */
-    public List<BookingRules> all(Call call) {
-        return gateway.read(call, state -> List.copyOf(state.rules().all()));
+    public SavedRules all(Call call) {
+        boolean isManager = call.actor().rights().has(Permission.MANAGE);
+        return gateway.read(call, state -> {
+            List<BookingRules> rules = List.copyOf(state.rules().all());
+            return new SavedRules(rules, isManager ? state.accounts().groupsWithoutMembers(rules) : List.of());
+        });
     }
 
     /**
      * Returns the rules in effect at a place, including inherited ones.
      *
-     * @param scope the place and user group; without a group, the caller's own group is used
+     * @param scope the place and user group; without a group, the caller's own groups are used
      * @param day empty for today
      */
     public RuleBook.EffectiveRules readEffectiveRules(Call call, Scope scope, Optional<LocalDate> day) {
         return gateway.read(call, state -> {
-            Scope withGroup = scope.group().isEmpty()
-                    ? scope.of(User.groupOf(state.user(call.actor().user())))
-                    : scope;
-            Scope place =
-                    state.places().find(withGroup).orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
+            Scope place = findScope(state, call, scope);
             return state.rules()
                     .resolve(place, day.orElseGet(() -> state.rules().effectiveDay(place, gateway.now())));
         });
+    }
+
+    /** Resolves the names in a request for rules. Without a group, returns the scope of the caller's own rules. */
+    public static Scope findScope(LibraryState state, Call call, Scope input) {
+        Scope found = state.places().find(input).orElseThrow(() -> new FailureException(Refusal.BRANCH_UNKNOWN));
+        return input.groups().isEmpty()
+                ? state.rules().scopeFor(found, call.actor().user())
+                : found;
     }
 
     /** Sets rules of a place. It keeps its other rules, unless the caller has seen them. */

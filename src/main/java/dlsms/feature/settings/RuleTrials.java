@@ -6,6 +6,7 @@ import dlsms.core.model.AccountHistory;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.Groups;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PlaceRecord;
 import dlsms.core.model.Profile;
@@ -77,6 +78,7 @@ public final class RuleTrials {
      * @param unevaluatedRules the changed rules that the trial could not evaluate
      * @param conflicts the rules that would allow no reservation
      * @param desksReached for each proposed rule for rooms, the number of desks to which it would apply
+     * @param emptyGroups the groups that the proposed rules name but nobody is in
      */
     public record Trial(
             Instant since,
@@ -86,7 +88,8 @@ public final class RuleTrials {
             SortedMap<Refusal, Integer> reasons,
             List<BookingRule> unevaluatedRules,
             List<RuleConflicts.Conflict> conflicts,
-            SortedMap<BookingRule, Integer> desksReached) {
+            SortedMap<BookingRule, Integer> desksReached,
+            List<String> emptyGroups) {
 
         public int refusedCount() {
             return reasons.values().stream().mapToInt(Integer::intValue).sum();
@@ -286,9 +289,9 @@ public final class RuleTrials {
 
     /** Returns a copy of the user without any reservation history. */
     private static User withoutHistory(User user) {
-        String group = user.details().group();
         var details = new AccountDetails(
-                Profile.of(field -> field == ProfileField.GROUP ? group : ""),
+                Profile.of(field ->
+                        field == ProfileField.GROUP ? user.details().groups().text() : ""),
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -351,19 +354,20 @@ public final class RuleTrials {
                 reasons,
                 comparison.untried(),
                 comparison.conflicts(),
-                comparison.desksReached());
+                comparison.desksReached(),
+                comparison.after().accounts().groupsWithoutMembers(comparison.tried()));
     }
 
     /** Returns whether the proposed rules apply to the reservation. */
     private static boolean isInScope(LibraryState state, BookingRules rules, Reservation reservation) {
         Scope scope = rules.scope();
         Optional<Seat> seat = state.seat(reservation.seat());
-        String group = User.groupOf(state.user(reservation.user()));
+        Groups groups = User.groupsOf(state.user(reservation.user()));
         return seat.filter(scope::contains).isPresent()
                 && rules.terms()
                         .appliesOn(state.rules()
                                 .effectiveDay(
                                         Scope.of(seat.get()), reservation.slot().start()))
-                && (scope.group().isEmpty() || scope.group().equals(group));
+                && (scope.group().isEmpty() || groups.contains(scope.group()));
     }
 }

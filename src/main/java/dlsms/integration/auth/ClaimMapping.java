@@ -168,7 +168,7 @@ public final class ClaimMapping {
                 identity,
                 studentId,
                 name.isEmpty() ? studentId : name,
-                resolveGroup(claims, studentId),
+                resolveGroups(claims, studentId),
                 resolveRole(claims, studentId),
                 Optional.ofNullable(settingsByKey.get(EMAIL)).map(claim -> firstValue(claims, claim)),
                 resolveAssignment(claims, studentId));
@@ -206,7 +206,7 @@ public final class ClaimMapping {
                 : id;
     }
 
-    private Optional<String> resolveGroup(Map<String, Object> claims, String studentId) {
+    private Optional<List<String>> resolveGroups(Map<String, Object> claims, String studentId) {
         String claim = settingsByKey.get(GROUP);
         if (claim == null) {
             return Optional.empty();
@@ -216,7 +216,7 @@ public final class ClaimMapping {
             logLeftOut("group", studentId);
             return Optional.empty();
         }
-        return Optional.of(groups.orElse(List.of()).stream().findFirst().orElse(""));
+        return Optional.of(groups.orElse(List.of()));
     }
 
     /**

@@ -42,6 +42,7 @@ public final class ConfirmationTokens {
     private static final String SUBJECT_CLAIM = "identity_subject";
     private static final String STUDENT_ID_CLAIM = "student_id";
     private static final String NAME_CLAIM = "name";
+    private static final String GROUPS_CLAIM = "groups";
     private static final String GROUP_CLAIM = "group";
     private static final String ROLE_CLAIM = "role";
     private static final String STAFF_ROLE_CLAIM = "staff_role";
@@ -72,7 +73,10 @@ public final class ConfirmationTokens {
         person.identity()
                 .ifPresent(identity ->
                         claims.claim(ISSUER_CLAIM, identity.issuer()).claim(SUBJECT_CLAIM, identity.subject()));
-        person.group().ifPresent(group -> claims.claim(GROUP_CLAIM, group));
+        // A node of the previous release reads only the first group.
+        person.groups()
+                .ifPresent(groups -> claims.claim(GROUP_CLAIM, groups.isEmpty() ? "" : groups.getFirst())
+                        .claim(GROUPS_CLAIM, groups));
         person.role().ifPresent(role -> claims.claim(ROLE_CLAIM, role.name()));
         person.assignment()
                 .ifPresent(assignment -> claims.claim(
@@ -127,13 +131,14 @@ public final class ConfirmationTokens {
 
     private static Person toPerson(JWTClaimsSet claims) throws ParseException {
         String issuer = claims.getStringClaim(ISSUER_CLAIM);
+        Optional<String> firstGroup = Optional.ofNullable(claims.getStringClaim(GROUP_CLAIM));
         return new Person(
                 issuer == null
                         ? Optional.empty()
                         : Optional.of(new ExternalIdentity(issuer, claims.getStringClaim(SUBJECT_CLAIM))),
                 claims.getStringClaim(STUDENT_ID_CLAIM),
                 claims.getStringClaim(NAME_CLAIM),
-                Optional.ofNullable(claims.getStringClaim(GROUP_CLAIM)),
+                Optional.ofNullable(claims.getStringListClaim(GROUPS_CLAIM)).or(() -> firstGroup.map(List::of)),
                 Optional.ofNullable(claims.getStringClaim(ROLE_CLAIM)).map(Role::valueOf),
                 Optional.ofNullable(claims.getStringClaim(EMAIL_CLAIM)),
                 toAssignment(claims));

@@ -69,7 +69,7 @@ final class PersonReader {
                 readPermanentId(entry).map(subject -> new ExternalIdentity(buildIssuerUrl(entry), subject)),
                 id,
                 firstAttribute(entry, NAME_ATTRIBUTES).map(Attribute::getValue).orElse(id),
-                readGroup(entry),
+                readGroups(entry),
                 role,
                 firstAttribute(entry, List.of(MAIL_ATTRIBUTE)).map(Attribute::getValue));
     }
@@ -95,15 +95,13 @@ final class PersonReader {
         throw new AmbiguousIdentityException("the entry " + entry.getDN() + " has several values of " + id.getName());
     }
 
-    /**
-     * Returns the person's group, which is an empty string if the entry lacks the attribute. Returns empty if it has
-     * several values, because LDAP values have no order that would say which to use.
-     */
-    private Optional<String> readGroup(SearchResultEntry entry) {
+    /** Returns the person's groups in alphabetical order, because LDAP values have no order of their own. */
+    private Optional<List<String>> readGroups(SearchResultEntry entry) {
         return mapping.groupAttribute()
-                .map(name -> firstAttribute(entry, List.of(name)).orElseGet(() -> new Attribute(name, "")))
-                .filter(value -> value.size() == 1)
-                .map(Attribute::getValue);
+                .map(name -> firstAttribute(entry, List.of(name)).stream()
+                        .flatMap(attribute -> Stream.of(attribute.getValues()))
+                        .sorted(String.CASE_INSENSITIVE_ORDER)
+                        .toList());
     }
 
     private static Optional<Attribute> firstAttribute(SearchResultEntry entry, List<String> names) {

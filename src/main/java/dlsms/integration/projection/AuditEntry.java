@@ -36,6 +36,7 @@ public record AuditEntry(
             "student_id",
             "name",
             "user_group",
+            "more_groups",
             "card",
             "email",
             "language",

@@ -59,7 +59,7 @@ final class RecordColumns {
             flag("staff", User::isStaff),
             flag("operator", user -> user.role() == Role.OPERATOR),
             time("created_at", User::created),
-            text("user_group", user -> user.details().group()),
+            text("user_group", user -> user.details().groups().first()),
             text("card", user -> user.details().card()),
             flag("blocked", user -> user.details().isBlocked()),
             number("no_shows", user -> user.details().allNoShows().size()),
@@ -95,6 +95,18 @@ final class RecordColumns {
             new RecordColumn<User>(
                             "terms_language",
                             user -> user.details().access().terms().flatMap(TermsOfUse.Acceptance::translationTag))
+                    .auditedOnlyIfSet(),
+            new RecordColumn<User>(
+                            "more_groups",
+                            user -> Optional.of(user.details()
+                                            .groups()
+                                            .withoutFirst()
+                                            .text())
+                                    .filter(text -> !text.isEmpty()))
+                    .auditedOnlyIfSet(),
+            RecordColumn.<User>optionalTime(
+                            "blocked_until_at",
+                            user -> user.details().access().block().until())
                     .auditedOnlyIfSet()));
 
     static final List<RecordColumn<Seat>> SEATS = appendSeatDetailColumns(List.of(

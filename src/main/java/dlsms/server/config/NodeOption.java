@@ -103,7 +103,7 @@ public enum NodeOption {
             "NAME=CLAIM,...",
             ClaimMapping.DEFAULT,
             "with --oidc: claims that contain the student ID and the name. Optional: domain=DOMAIN to"
-                    + " strip @DOMAIN from the student ID, group=CLAIM for the group with its own booking rules,"
+                    + " strip @DOMAIN from the student ID, group=CLAIM for the groups with their own booking rules,"
                     + " email=CLAIM for the email address, staff=CLAIM:VALUE for staff, operator=CLAIM:VALUE for"
                     + " operators, desk=CLAIM:VALUE or desk@BRANCH=CLAIM:VALUE for a staff role (also analyst, manager"
                     + " and administrator), and subject=CLAIM if a claim other than sub identifies users permanently. "
@@ -174,7 +174,7 @@ public enum NodeOption {
             "",
             "with --ldap: attribute with the student ID. Users must not be able to change it themselves."
                     + " By default sAMAccountName, or uid if that is missing"),
-    LDAP_GROUP("ATTRIBUTE", "", "with --ldap: attribute with the group that has its own booking rules"),
+    LDAP_GROUP("ATTRIBUTE", "", "with --ldap: attribute with the groups that have their own booking rules"),
     LDAP_STAFF("DN", "", "with --ldap: group of the library's staff"),
     LDAP_OPERATOR("DN", "", "with --ldap: group of the operators, who administer the servers"),
     LDAP_ROLES(

@@ -43,16 +43,21 @@ public final class UpdateMasks {
     /**
      * Applies the mask of a request whose top-level fields are the new values. Clears the fields that the mask doesn't
      * name. A field that the mask names but the request doesn't set gets its default value.
+     *
+     * @param lists the repeated fields that are new values too
      */
     @SuppressWarnings("unchecked") // a message's builder builds the same type
-    public static <M extends Message> M apply(M request) {
+    public static <M extends Message> M apply(M request, String... lists) {
         FieldDescriptor maskField = request.getDescriptorForType().findFieldByName(MASK_FIELD);
         List<String> requestedFields = ((FieldMask) request.getField(maskField)).getPathsList();
         if (requestedFields.isEmpty()) {
             return request;
         }
         List<FieldDescriptor> updatableFields = request.getDescriptorForType().getFields().stream()
-                .filter(field -> (field.hasPresence() || field.isMapField()) && !field.equals(maskField))
+                .filter(field -> (field.hasPresence()
+                                || field.isMapField()
+                                || List.of(lists).contains(field.getName()))
+                        && !field.equals(maskField))
                 .toList();
         List<String> names =
                 updatableFields.stream().map(FieldDescriptor::getName).toList();
@@ -65,8 +70,8 @@ public final class UpdateMasks {
         for (FieldDescriptor field : updatableFields) {
             if (!requestedFields.contains(field.getName())) {
                 builder.clearField(field);
-            } else if (field.isMapField()) {
-                continue; // a map changes only the keys that it contains
+            } else if (field.isRepeated()) {
+                continue; // a list is taken as it is, and a map changes only the keys that it contains
             } else if (!request.hasField(field) && field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
                 throw Inputs.badValue(field.getName(), field.getName() + " can't be empty");
             } else if (!request.hasField(field)) {

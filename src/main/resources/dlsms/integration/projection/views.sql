@@ -12,7 +12,9 @@ SELECT id, student_id, name, staff, created_at, user_group, blocked, no_shows, p
        CASE WHEN staff_role = '' AND staff_branches <> '' THEN 'manager' ELSE staff_role END AS staff_role,
        -- as in User.effectiveRoleName
        CASE WHEN staff THEN 'staff' WHEN operator THEN 'operator' WHEN staff_role <> '' THEN staff_role
-            WHEN staff_branches <> '' THEN 'manager' ELSE 'student' END AS effective_role
+            WHEN staff_branches <> '' THEN 'manager' ELSE 'student' END AS effective_role,
+       array_remove(array_prepend(user_group, string_to_array(more_groups, chr(10))), '') AS user_groups,
+       blocked_until_at
 FROM projection.users WHERE epoch = (SELECT epoch FROM projection.position);
 
 CREATE OR REPLACE VIEW public.branches AS

@@ -6,6 +6,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.AccountFlag;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BlockCause;
+import dlsms.core.model.Groups;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.ProfileField;
@@ -360,7 +361,16 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
                 kind == Kind.CHANGE_USER && length % 5 == 0
                         ? Optional.of("S" + (user + from)) // imports match users by this ID
                         : Optional.empty(),
-                kind == Kind.CHANGE_USER && length % 7 == 0);
+                kind == Kind.CHANGE_USER && length % 7 == 0,
+                kind == Kind.CHANGE_USER && from % 8 == 4 && length % 4 == 0
+                        ? new UserChange.BlockOptions(Optional.of(Library.hour(8 + length)), user % 2 == 0)
+                        : UserChange.BlockOptions.NONE);
+    }
+
+    private String doctoralGroups() {
+        return kind == Kind.CHANGE_USER && from % 3 == 2
+                ? Groups.of("staff", "doctoral").text()
+                : " doctoral";
     }
 
     private LibraryCommand linkPerson() {
@@ -379,7 +389,7 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
         return UserChange.NONE
                 .with(
                         ProfileField.GROUP,
-                        from % 3 > 0 ? Optional.of(length % 2 == 0 ? " doctoral" : "") : Optional.empty())
+                        from % 3 > 0 ? Optional.of(length % 2 == 0 ? doctoralGroups() : "") : Optional.empty())
                 .with(ProfileField.CARD, from % 5 > 0 ? Optional.of("c" + from) : Optional.empty())
                 .texts();
     }

@@ -1,6 +1,7 @@
 package dlsms.core.rules;
 
 import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Groups;
 import dlsms.core.model.Guest;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Outcome;
@@ -29,10 +30,9 @@ public record Student(Library library, UserId id) {
         return library.does(Library.student(id.value()), command);
     }
 
-    /** Adds the user to a group, acting as staff. */
-    public void joins(String group) {
-        library.does(new LibraryCommand.ChangeUser(
-                id, UserChange.ofBasicFields(Optional.empty(), Optional.empty(), Optional.of(group))));
+    /** Sets the user's groups, acting as staff. */
+    public void joins(String... groups) {
+        library.does(new LibraryCommand.ChangeUser(id, UserChange.NONE.withGroups(Optional.of(Groups.of(groups)))));
     }
 
     public Outcome reserves(SeatId seat, Slot slot, Student... guests) {

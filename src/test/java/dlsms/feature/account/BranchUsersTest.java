@@ -58,6 +58,24 @@ class BranchUsersTest extends SingleNodeTestBase {
     }
 
     @Test
+    void deskAssistantFindsOnlyTheUsersOfHerBranchByName() {
+        JsonCalls desk = JsonCalls.account(
+                node, "D1", "{'name':'Dana Reeve','staff_of':{'role':'DESK','branches':['Science Library']}}");
+
+        assertThat(listed(desk, "alice")).containsExactly("S2021001");
+        assertThat(listed(desk, "Bob")).containsExactly("S2021002");
+        assertThat(listed(desk, "7700104")).containsExactly("S2021004");
+        for (String query : List.of("Diana", "Reeve", "", "a", "S20210", "Alice S20")) {
+            assertThat(listed(desk, query)).as(query).isEmpty();
+        }
+        assertThat(desk.outcome("GET /v1/users/1", "")).isEqualTo("NOT_ALLOWED");
+
+        staff.ok("POST /v1/reservations/" + reserve(5, SCIENCE_SEAT + 2) + ":cancel", "{}");
+        assertThat(listed(desk, staff.get("/v1/users/5").get("name").getAsString()))
+                .containsExactly("S2021005");
+    }
+
+    @Test
     void managerFindsOthersByTheirFullIdOrCardButNotByNumber() {
         assertThat(listed(manager, "S2021004")).containsExactly("S2021004");
         assertThat(listed(manager, "7700104")).containsExactly("S2021004");

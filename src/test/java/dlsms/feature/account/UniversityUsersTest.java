@@ -8,7 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
 import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Role;
@@ -32,8 +36,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +103,26 @@ class UniversityUsersTest {
 
     private static UserChange staffOf(String branch) {
         return UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of(branch))));
+    }
+
+    @Test
+    void signInStoresTheClaimedGroupsThatFit() {
+        one.gateway.propose(
+                call().asSystem(),
+                new LibraryCommand.SetBookingRules(
+                        Scope.ALL.of("g30"), new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60)), RuleTerms.NONE));
+        assertThat(groupsAfterSignIn(List.of("Law", "x".repeat(51), "access"))).containsExactly("law", "access");
+        assertLogged("groups-left-out");
+
+        List<String> many =
+                IntStream.rangeClosed(1, 40).mapToObj(number -> "g" + number).toList();
+        assertThat(groupsAfterSignIn(many)).hasSize(20).startsWith("g1").endsWith("g30");
+        assertThat(groupsAfterSignIn(List.of())).isEmpty();
+    }
+
+    private List<String> groupsAfterSignIn(List<String> claimed) {
+        var person = new Person(Optional.empty(), "s77", "Ada", Optional.of(claimed), Optional.empty());
+        return people.findOrCreate(call(), HERE, person).details().groups().names();
     }
 
     private User signIn(String id, Optional<Role> role) {

@@ -59,14 +59,21 @@ class RecordedAvailabilityTest extends SingleNodeTestBase {
     void peopleCountInTheGroupThatTheyHadOnThatDay() {
         for (int user = 1; user <= Attendance.GROUP_PEOPLE_MIN; user++) {
             lane.waitUntil(lane.at(0, (10 + user) + ":00"));
-            lane.staff().ok("PATCH /v1/users/" + user, "{'group':'bachelor'}");
+            lane.staff().ok("PATCH /v1/users/" + user, "{'groups':['bachelor','law']}");
             lane.sitDown(user, seat, lane.at(0, (10 + user) + ":30"));
         }
         lane.waitUntil(lane.at(1, "09:00"));
         JsonObject before = lane.report(0);
-        assertThat(before.get("groups").toString()).contains("bachelor");
+        assertThat(before.get("groups").toString()).contains("bachelor").doesNotContain("law");
+        assertThat(before.getAsJsonArray("groups")
+                        .get(0)
+                        .getAsJsonObject()
+                        .get("used_minutes")
+                        .getAsInt())
+                .isEqualTo(Attendance.GROUP_PEOPLE_MIN * 30);
 
         lane.staff().ok("PATCH /v1/users/1", "{'group':'master'}");
+        lane.staff().ok("PATCH /v1/users/2", "{'groups':['law','bachelor']}");
         assertThat(lane.report(0)).isEqualTo(before);
     }
 

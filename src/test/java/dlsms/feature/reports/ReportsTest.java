@@ -203,7 +203,7 @@ class ReportsTest {
         }
         assertThat(attendance.countsByGroup())
                 .hasSize(Attendance.GROUPS_MAX)
-                .startsWith(new Attendance.Group("g9", new Attendance.Counts(4, 1)));
+                .startsWith(new Attendance.Group("g9", new Attendance.Counts(4, 1, 0)));
     }
 
     @Test

@@ -89,6 +89,16 @@ class RulesPageTest {
     }
 
     @Test
+    void searchFindsTheRuleForPostgraduatesAndWarnsOfAGroupThatNobodyIsIn() {
+        browser.fill("#rule-search", "postgraduate");
+        browser.set("[name=groups_only]", "postgraduate");
+        browser.await(".empty-group", "Nobody is in the group “postgraduate”");
+        save();
+        browser.await(".empty-group", "postgraduate");
+        checkLayout("empty-group");
+    }
+
+    @Test
     void dailyDrawIsTurnedOnInOneStep() {
         browser.fill(".rule-tools [type=search]", "lots");
         browser.set("[name=daily_draw]", "true");

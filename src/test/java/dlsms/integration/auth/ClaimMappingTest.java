@@ -81,7 +81,7 @@ class ClaimMappingTest {
 
         assertThat(person.role()).contains(Role.STUDENT);
         assertThat(person.assignment()).contains(Assignment.NONE);
-        assertThat(person.group()).contains("");
+        assertThat(person.groups()).contains(List.of());
     }
 
     @Test
@@ -91,9 +91,11 @@ class ClaimMappingTest {
                 Map.of("hasgroups", true),
                 Map.of("_claim_names", Map.of("groups", "src1"), "_claim_sources", Map.of()))) {
             assertThat(role(options, told)).isEmpty();
-            assertThat(person(options, told).group()).isEmpty();
+            assertThat(person(options, told).groups()).isEmpty();
         }
-        assertThat(person(options, Map.of("groups", List.of())).group()).contains("");
+        assertThat(person(options, Map.of("groups", List.of())).groups()).contains(List.of());
+        assertThat(person(options, Map.of("groups", List.of("law", "access"))).groups())
+                .contains(List.of("law", "access"));
     }
 
     /** A librarian who has left must lose the staff role, even if the operator claim is missing. */

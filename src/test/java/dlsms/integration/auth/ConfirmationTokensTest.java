@@ -18,7 +18,7 @@ class ConfirmationTokensTest {
             Optional.of(new ExternalIdentity("https://login.example.org", "7f3a")),
             "s2021001",
             "Ada Meyer",
-            Optional.of("doctoral"),
+            Optional.of(List.of("doctoral", "access")),
             Optional.of(Role.OPERATOR));
 
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");

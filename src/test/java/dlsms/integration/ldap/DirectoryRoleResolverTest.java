@@ -22,7 +22,7 @@ class DirectoryRoleResolverTest {
     @BeforeEach
     void start() throws LDAPException {
         campus = new FakeDirectory(DirectoryProduct.ACTIVE_DIRECTORY);
-        campus.add("s77", "Ada", "department: Physics", "uid: ada");
+        campus.add("s77", "Ada", "department: Physics", "department: law", "uid: ada");
     }
 
     @AfterEach
@@ -39,7 +39,7 @@ class DirectoryRoleResolverTest {
                 .join();
         assertThat(answer).isInstanceOf(DirectoryResult.Authenticated.class);
         var person = ((DirectoryResult.Authenticated) answer).person();
-        assertThat(person.group()).contains("Physics");
+        assertThat(person.groups()).contains(List.of("law", "Physics"));
         return person.role();
     }
 

@@ -105,7 +105,7 @@ public final class FairnessCheck {
 
     private String competitionKey(SeatCriteria wish) {
         return wish.slot() + " " + wish.party().people() + " "
-                + observations.accountDetails(wish.user()).group();
+                + observations.accountDetails(wish.user()).groups().names();
     }
 
     private static SortedSet<UserId> party(SeatCriteria wish) {

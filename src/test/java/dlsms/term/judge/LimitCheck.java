@@ -16,6 +16,7 @@ import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -171,9 +172,9 @@ final class LimitCheck {
         for (Instant moment : List.of(added.start(), added.end().minusMillis(1))) {
             BookingRules settings = observations.settings(got.user(), got.seat(), moment);
             List<String> groups = settings.listValue(BookingRule.GROUPS_ONLY);
-            String group = observations.accountDetails(got.user()).group();
-            if (!groups.isEmpty() && !groups.contains(group)
-                    || settings.listValue(BookingRule.GROUPS_EXCLUDED).contains(group)) {
+            List<String> own = observations.accountDetails(got.user()).groups().names();
+            if (!groups.isEmpty() && Collections.disjoint(groups, own)
+                    || !Collections.disjoint(settings.listValue(BookingRule.GROUPS_EXCLUDED), own)) {
                 report("a seat on a day for other groups", got);
             }
             if (settings.releaseTime(calendar, calendar.openingDay(moment))

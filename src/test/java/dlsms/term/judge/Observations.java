@@ -244,7 +244,7 @@ final class Observations {
     }
 
     Scope scope(UserId user, SeatId seat) {
-        return Scope.of(seat(seat)).of(User.groupOf(state.user(user)));
+        return new Scope(seat(seat).branch(), seat(seat).area(), User.groupsOf(state.user(user)));
     }
 
     /** Returns the settings for a user at a seat, on the opening day of a moment. */

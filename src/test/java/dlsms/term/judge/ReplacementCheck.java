@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -126,12 +127,13 @@ final class ReplacementCheck {
     }
 
     private boolean isKeptOut(Reservation reservation, Seat seat, Slot slot) {
-        String group = User.groupOf(observations.state.user(reservation.user()));
+        List<String> own =
+                User.groupsOf(observations.state.user(reservation.user())).names();
         return observations.isSuspended(reservation.user(), seat.id())
                 || settings(reservation, seat, slot).anyMatch(rules -> {
                     List<String> allowed = rules.listValue(BookingRule.GROUPS_ONLY);
-                    return !allowed.isEmpty() && !allowed.contains(group)
-                            || rules.listValue(BookingRule.GROUPS_EXCLUDED).contains(group);
+                    return !allowed.isEmpty() && Collections.disjoint(allowed, own)
+                            || !Collections.disjoint(rules.listValue(BookingRule.GROUPS_EXCLUDED), own);
                 });
     }
 

@@ -62,8 +62,8 @@ public record Step(
                 && (!changes(BookingRules.class).isEmpty()
                         || !changes(OpeningHours.class).isEmpty()
                         || changes(User.class).stream()
-                                .anyMatch(
-                                        change -> !User.groupOf(change.before()).equals(User.groupOf(change.after()))));
+                                .anyMatch(change ->
+                                        !User.groupsOf(change.before()).equals(User.groupsOf(change.after()))));
     }
 
     /** Returns whether the command can take seats away from people by closing or lending them. */

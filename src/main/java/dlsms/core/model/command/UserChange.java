@@ -2,11 +2,15 @@ package dlsms.core.model.command;
 
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountFlag;
+import dlsms.core.model.Groups;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
 import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Role;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +27,7 @@ import java.util.stream.Stream;
  * @param assignment the user's staff role and branches
  * @param studentId the user's sign-in ID
  * @param unlink whether to unlink all university identities, which also signs the user out
+ * @param blockOptions used only if the change blocks the user
  */
 public record UserChange(
         Optional<String> name,
@@ -32,7 +37,17 @@ public record UserChange(
         boolean forgive,
         Optional<Assignment> assignment,
         Optional<String> studentId,
-        boolean unlink) {
+        boolean unlink,
+        BlockOptions blockOptions) {
+
+    /**
+     * @param until when the block ends by itself
+     * @param cancelsReservations whether the user's current and upcoming reservations end
+     */
+    public record BlockOptions(Optional<Instant> until, boolean cancelsReservations) {
+
+        public static final BlockOptions NONE = new BlockOptions(Optional.empty(), false);
+    }
 
     public static final UserChange NONE = new UserChange(
             Optional.empty(),
@@ -49,9 +64,48 @@ public record UserChange(
         flags = Collections.unmodifiableSortedMap(new TreeMap<>(flags));
     }
 
+    /** Creates a change whose block, if any, has no end and keeps the reservations. */
+    public UserChange(
+            Optional<String> name,
+            Optional<Role> role,
+            SortedMap<ProfileField, String> texts,
+            SortedMap<AccountFlag, Boolean> flags,
+            boolean forgive,
+            Optional<Assignment> assignment,
+            Optional<String> studentId,
+            boolean unlink) {
+        this(name, role, texts, flags, forgive, assignment, studentId, unlink, BlockOptions.NONE);
+    }
+
     /** Returns a change of the user's name, role and group. */
     public static UserChange ofBasicFields(Optional<String> name, Optional<Role> role, Optional<String> group) {
         return NONE.withName(name).role(role).with(ProfileField.GROUP, group);
+    }
+
+    /** Returns a copy that also replaces all groups, if {@code groups} is present. */
+    public UserChange withGroups(Optional<Groups> groups) {
+        return with(ProfileField.GROUP, groups.map(Groups::text));
+    }
+
+    public UserChange with(BlockOptions options) {
+        return new UserChange(name, role, texts, flags, forgive, assignment, studentId, unlink, options);
+    }
+
+    /** Returns whether the change lifts the user's block, at once or by giving it an earlier end. */
+    public boolean shortensBlock(User user) {
+        if (!user.details().isBlocked() || blocked().isEmpty()) {
+            return false;
+        }
+        Instant oldEnd = user.details().access().block().until().orElse(Instant.MAX);
+        return !blocked().get() || blockOptions.until().filter(oldEnd::isAfter).isPresent();
+    }
+
+    public Level requiredLevel() {
+        if (!blockOptions.equals(BlockOptions.NONE)) {
+            return Behaviour.BLOCK_TERMS.level();
+        }
+        boolean hasSeveralGroups = new Groups(texts.getOrDefault(ProfileField.GROUP, "")).hasSeveral();
+        return hasSeveralGroups ? Behaviour.SEVERAL_GROUPS.level() : Level.OLDEST;
     }
 
     /** Returns a copy that also sets the field, if {@code text} is present. */
@@ -63,21 +117,21 @@ public record UserChange(
 
     /** Returns a copy with different text fields. */
     public UserChange with(SortedMap<ProfileField, String> next) {
-        return new UserChange(name, role, next, flags, forgive, assignment, studentId, unlink);
+        return new UserChange(name, role, next, flags, forgive, assignment, studentId, unlink, blockOptions);
     }
 
     /** Returns a copy that also sets or clears the flag, if {@code value} is present. */
     public UserChange with(AccountFlag flag, Optional<Boolean> value) {
         var next = new TreeMap<>(flags);
         value.ifPresent(given -> next.put(flag, given));
-        return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink);
+        return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink, blockOptions);
     }
 
     /** Returns a copy that leaves the flag unchanged. */
     public UserChange without(AccountFlag flag) {
         var next = new TreeMap<>(flags);
         next.remove(flag);
-        return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink);
+        return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink, blockOptions);
     }
 
     public UserChange withBlocked(Optional<Boolean> next) {
@@ -89,24 +143,24 @@ public record UserChange(
     }
 
     private UserChange withName(Optional<String> next) {
-        return new UserChange(next, role, texts, flags, forgive, assignment, studentId, unlink);
+        return new UserChange(next, role, texts, flags, forgive, assignment, studentId, unlink, blockOptions);
     }
 
     public UserChange role(Optional<Role> next) {
-        return new UserChange(name, next, texts, flags, forgive, assignment, studentId, unlink);
+        return new UserChange(name, next, texts, flags, forgive, assignment, studentId, unlink, blockOptions);
     }
 
     public UserChange withStudentId(Optional<String> next) {
-        return new UserChange(name, role, texts, flags, forgive, assignment, next, unlink);
+        return new UserChange(name, role, texts, flags, forgive, assignment, next, unlink, blockOptions);
     }
 
     public UserChange withAssignment(Optional<Assignment> next) {
-        return new UserChange(name, role, texts, flags, forgive, next, studentId, unlink);
+        return new UserChange(name, role, texts, flags, forgive, next, studentId, unlink, blockOptions);
     }
 
     /** Returns a copy that also unlinks all university identities. */
     public UserChange withUnlink() {
-        return new UserChange(name, role, texts, flags, forgive, assignment, studentId, true);
+        return new UserChange(name, role, texts, flags, forgive, assignment, studentId, true, blockOptions);
     }
 
     public User applyTo(User user) {
@@ -143,7 +197,7 @@ public record UserChange(
         return !before.includes(next)
                 || !next.includes(before)
                 || unlink
-                || user.details().isBlocked() && !after.details().isBlocked()
+                || shortensBlock(user)
                 || !after.studentId().equals(user.studentId())
                 || !after.details()
                         .profile()

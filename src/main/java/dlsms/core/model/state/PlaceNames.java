@@ -1,9 +1,9 @@
 package dlsms.core.model.state;
 
+import dlsms.core.model.Groups;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlaceRecord;
-import dlsms.core.model.ProfileField;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.value.Behaviour;
@@ -149,7 +149,7 @@ public final class PlaceNames {
 
     /** Returns the scope with ids for its names, or empty if the branch doesn't exist. */
     public Optional<Scope> find(Scope input) {
-        String group = ProfileField.GROUP.normalize(input.group());
+        String group = Groups.normalizeName(input.groups().text());
         if (input.branch().isEmpty()) {
             return Optional.of(Scope.ALL.of(group));
         }

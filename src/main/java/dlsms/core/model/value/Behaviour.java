@@ -36,6 +36,10 @@ public enum Behaviour {
     REPLACEMENT_SEATS(Level.SEVEN),
     /** An account records its former groups, for reports of the past. */
     FORMER_GROUPS(Level.SEVEN),
+    /** A user can be in several groups. */
+    SEVERAL_GROUPS(Level.SEVEN),
+    /** A block keeps its reason, can have an end, and can cancel the user's reservations. */
+    BLOCK_TERMS(Level.SEVEN),
     /** An account records why an import blocked it, and imports lift only such blocks. */
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */

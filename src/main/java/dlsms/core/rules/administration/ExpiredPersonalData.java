@@ -116,7 +116,8 @@ public final class ExpiredPersonalData {
                         .map(PeriodUsage.Bucket::area)
                         .toList();
         return areas.stream().allMatch(area -> {
-            BookingRules rules = state.rules().at(area.of(user.details().group()), cutoff);
+            BookingRules rules =
+                    state.rules().at(state.rules().scopeFor(area, user.details().groups()), cutoff);
             LocalDate lastDay =
                     usage.period().daysContaining(usage.firstDay(), rules).last();
             return lastDay.isBefore(state.calendars().at(area).day(cutoff));

@@ -4,6 +4,7 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
@@ -11,12 +12,13 @@ import dlsms.core.rules.accounts.CredentialRules;
 import dlsms.core.rules.accounts.UserRules;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.Stays;
 import dlsms.core.rules.waitlist.OfferRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes an account, and ends the offers of a user who is blocked. */
+/** Changes an account, and ends the offers of a user who is blocked, and their reservations if staff ask for that. */
 public final class UserChangeRules {
 
     private UserChangeRules() {}
@@ -48,6 +50,11 @@ public final class UserChangeRules {
                         !UserRules.holdersOfNewCard(context, user, change).isEmpty())) {
             return Decision.of(Refusal.CARD_TAKEN.rejected());
         }
+        List<Reservation> cancelled = reservationsToCancel(context, command);
+        int cancelledMax = context.state().policy().duePerTickMax();
+        if (cancelled.size() > cancelledMax) {
+            return Decision.of(Refusal.limitReached("duePerTickMax", cancelledMax));
+        }
         // Unlinking ends all sessions, because the person who was linked by mistake may be signed in.
         Decision changed = UserRules.updateUser(
                 context,
@@ -58,7 +65,19 @@ public final class UserChangeRules {
                         : UserRules.applyChange(context, change, before));
         List<LibraryEvent> events = new ArrayList<>(changed.events());
         changed.events().forEach(event -> events.addAll(expireOffersIfBlocked(context, event)));
+        cancelled.forEach(open -> events.add(
+                LibraryEvent.Changed.updated(ErasureRules.causeOfEnd(open), open, Stays.vacate(context, open))));
         return new Decision(changed.outcome(), List.copyOf(events));
+    }
+
+    private static List<Reservation> reservationsToCancel(RuleContext context, LibraryCommand.ChangeUser command) {
+        UserChange change = command.change();
+        if (!change.blocked().orElse(false) || !change.blockOptions().cancelsReservations()) {
+            return List.of();
+        }
+        return context.state().reservationsOf(command.user()).stream()
+                .filter(each -> each.status().isOpen())
+                .toList();
     }
 
     /** Ends the offers of a user who was blocked. */

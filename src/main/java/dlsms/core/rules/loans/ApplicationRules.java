@@ -47,7 +47,7 @@ final class ApplicationRules {
         }
         AllocationTerms.Applicants applicants = allocation.terms().applicants();
         var ticket = new Ticket(
-                command.code(), applicants.weightOf(User.groupOf(user)), command.wishes(), command.anyOther());
+                command.code(), applicants.weightOf(User.groupsOf(user)), command.wishes(), command.anyOther());
         return applicants
                 .checkEligibility(user.get())
                 .map(Decision::of)

@@ -8,6 +8,7 @@ import dlsms.core.model.Application.Status;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawProgress;
 import dlsms.core.model.FrozenTicketList;
+import dlsms.core.model.Groups;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.LoanRecord;
 import dlsms.core.model.User;
@@ -99,7 +100,7 @@ public final class LoanTicks {
     private void freezeTicketList(Allocation allocation, Applications applications) {
         // Don't emit these events in ticket code order: the audit log would then reveal who owns each ticket.
         if (!allocation.terms().applicants().weights().isEmpty()) {
-            var weightsByGroup = new TreeMap<String, Integer>();
+            var weightsByGroup = new TreeMap<Groups, Integer>();
             applications
                     .withStatus(Status.APPLIED)
                     .forEach(each -> updateWeight(
@@ -118,14 +119,14 @@ public final class LoanTicks {
     }
 
     /**
-     * Updates a ticket's weight from its applicant's current group.
+     * Updates a ticket's weight from its applicant's current groups.
      *
      * @param weightsByGroup a cache of the weights, because comparing group names is slow
      */
     private void updateWeight(
-            Application application, Map<String, Integer> weightsByGroup, AllocationTerms.Applicants applicants) {
-        String group = User.groupOf(draft.context().state().user(application.user()));
-        int weight = weightsByGroup.computeIfAbsent(group, applicants::weightOf);
+            Application application, Map<Groups, Integer> weightsByGroup, AllocationTerms.Applicants applicants) {
+        Groups groups = User.groupsOf(draft.context().state().user(application.user()));
+        int weight = weightsByGroup.computeIfAbsent(groups, applicants::weightOf);
         if (weight != application.ticket().weight()) {
             draft.update(
                     Cause.APPLICATION_WEIGHED,

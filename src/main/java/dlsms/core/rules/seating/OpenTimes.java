@@ -1,6 +1,7 @@
 package dlsms.core.rules.seating;
 
 import dlsms.core.hours.Calendar;
+import dlsms.core.model.Groups;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatCriteria;
@@ -32,7 +33,7 @@ public final class OpenTimes {
 
     private final Map<BitSet, Collection<List<Seat>>> areaCache = new LinkedHashMap<>();
 
-    private record Query(BitSet seats, String group, Slot slot) {}
+    private record Query(BitSet seats, Groups groups, Slot slot) {}
 
     public OpenTimes(RuleContext context) {
         this(context, context.state().calendars(), Collections.emptyMap());
@@ -64,7 +65,7 @@ public final class OpenTimes {
      * part is too short to be useful. Maintenance is ignored, because it may end at any time.
      */
     public Optional<Slot> longestOpenPart(BitSet seats, UserId user, Slot slot) {
-        var query = new Query(seats, User.groupOf(context.state().user(user)), slot);
+        var query = new Query(seats, User.groupsOf(context.state().user(user)), slot);
         return slot.end().isAfter(context.now())
                 ? cache.computeIfAbsent(query, same -> findLongestPart(seats, user, slot))
                 : Optional.empty();

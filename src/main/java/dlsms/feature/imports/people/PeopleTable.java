@@ -11,6 +11,7 @@ import static dlsms.feature.imports.table.PeopleColumns.STUDENT_ID;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountFlag;
 import dlsms.core.model.BlockCause;
+import dlsms.core.model.Groups;
 import dlsms.core.model.Policy;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
@@ -170,15 +171,36 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
 
     @Override
     public SheetFile.Table prepare(SheetFile.Table file, List<User> existing) {
-        return addNewGroupRemark(withIdsAsEmail(file, existing), existing);
+        return addNewGroupRemark(withIdsAsEmail(withWholeGroupsQuoted(file, existing), existing), existing);
+    }
+
+    /** A cell that repeats a person's only group isn't split, because older lists have semicolons in names. */
+    private static SheetFile.Table withWholeGroupsQuoted(SheetFile.Table file, List<User> existing) {
+        Map<String, Groups> groupsById = existing.stream()
+                .filter(user -> user.details().groups().first().contains(";"))
+                .collect(Collectors.toMap(
+                        user -> TypedText.comparisonKey(user.studentId()),
+                        user -> user.details().groups(),
+                        (first, _) -> first));
+        if (groupsById.isEmpty()) {
+            return file;
+        }
+        return file.map(line -> {
+            Groups own = groupsById.get(TypedText.comparisonKey(line.cell(STUDENT_ID)));
+            return own != null && own.equals(Groups.of(line.cell(GROUP)))
+                    ? line.with(GROUP, GroupCells.format(own))
+                    : line;
+        });
     }
 
     /** Names the groups that nobody has yet. The smallest come first, because they are most likely typing errors. */
     private static SheetFile.Table addNewGroupRemark(SheetFile.Table file, List<User> existing) {
         Map<String, Long> sizes = linesWithValue(file.lines(), GROUP)
-                .collect(Collectors.groupingBy(line -> line.cell(GROUP), TreeMap::new, Collectors.counting()));
+                .flatMap(line -> GroupCells.parse(line.cell(GROUP)).stream().limit(Groups.USER_GROUPS_MAX))
+                .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
         Set<String> existingKeys = existing.stream()
-                .map(user -> TypedText.comparisonKey(user.details().group()))
+                .flatMap(user -> user.details().groups().names().stream())
+                .map(TypedText::comparisonKey)
                 .collect(Collectors.toSet());
         List<String> newGroups = sizes.keySet().stream()
                 .filter(group ->
@@ -268,7 +290,9 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         reader.requireUnique(line, STUDENT_ID, id);
         var change = UserChange.ofBasicFields(readName(line, reader), Optional.empty(), Optional.empty());
         for (ProfileField field : ProfileField.values()) {
-            change = change.with(field, reader.readText(line, PeopleColumns.of(field), field::validate));
+            change = field == ProfileField.GROUP
+                    ? change.withGroups(readGroups(line, reader))
+                    : change.with(field, reader.readText(line, PeopleColumns.of(field), field::validate));
         }
         reader.requireUnique(line, CARD, CardNumber.key(change.texts().getOrDefault(ProfileField.CARD, "")));
         Optional<String> status = reader.readText(line, STATUS, TextRule.GROUP);
@@ -306,6 +330,11 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         return wouldLift
                 ? Optional.of("stays blocked: only staff can lift a block that they or a release before 2.0 have set")
                 : Optional.empty();
+    }
+
+    private static Optional<Groups> readGroups(SheetFile.Line line, CellReader reader) {
+        return reader.readText(line, GROUP, cell -> Groups.validate(GroupCells.parse(cell)))
+                .map(cell -> Groups.of(GroupCells.parse(cell)));
     }
 
     private static Optional<String> readName(SheetFile.Line line, CellReader reader) {
@@ -350,7 +379,7 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                     .toList();
             if (!zeroRows.isEmpty()
                     && existing.stream()
-                            .noneMatch(user -> user.details().group().equals("0"))
+                            .noneMatch(user -> user.details().groups().contains("0"))
                     && linesWithValue(lines, column)
                             .map(line -> line.cell(column))
                             .noneMatch(NUMBERED_GROUP.asMatchPredicate())) {
@@ -480,7 +509,7 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         List<Cell> cells = new ArrayList<>(List.of(
                 new Cell(STUDENT_ID.name(), user.studentId()),
                 new Cell(NAME.name(), user.name()),
-                new Cell(GROUP.name(), details.group()),
+                new Cell(GROUP.name(), GroupCells.format(details.groups())),
                 new Cell(CARD.name(), details.card()),
                 cell(details, AccountFlag.BLOCKED)));
         ProfileField.APPENDED.forEach(field -> cells.add(

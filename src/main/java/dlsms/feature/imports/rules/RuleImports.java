@@ -25,7 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -37,6 +37,15 @@ public record RuleImports(Gateway gateway) implements ImportTable {
         return RuleTable.SOURCE;
     }
 
+    private static String emptyGroupsRemark(ImportJob job, RuleTable.Target target, SetBookingRules command) {
+        var rules = new BookingRules(0, target.scope(), command.values(), command.terms(), new TreeMap<>());
+        return job.read(state -> state.accounts().groupsWithoutMembers(List.of(rules))).stream()
+                .map(group -> group.equals(target.scope().group())
+                        ? " (no account has this group)"
+                        : " (no account has the group " + group + ")")
+                .collect(Collectors.joining());
+    }
+
     @Override
     public ImportPlan plan(ImportJob job, SheetFile.Table table, ImportOptions options) {
         var cells = job.newCellReader(Calendars.NONE);
@@ -46,16 +55,11 @@ public record RuleImports(Gateway gateway) implements ImportTable {
                 .forEach(ruleSet -> storedRules.put(
                         RuleTable.Target.of(ruleSet), RuleTable.fields(ruleSet.values(), ruleSet.terms())));
         Map<RuleTable.Target, RuleTable.RuleSet> ruleSets = RuleTable.read(table, job, cells);
-        Set<String> groups = job.read(state -> List.copyOf(state.users())).stream()
-                .map(user -> user.details().group())
-                .collect(Collectors.toSet());
         List<SetBookingRules> commands = new ArrayList<>();
         ruleSets.forEach((target, ruleSet) -> {
             SetBookingRules command = job.read(state -> BookingSettings.withStoredRules(state, ruleSet.command()));
             Map<String, String> newFields = RuleTable.fields(command.values(), command.terms());
-            String group = target.scope().group();
-            String title = target.title(job.places())
-                    + (group.isEmpty() || groups.contains(group) ? "" : " (no account has this group)");
+            String title = target.title(job.places()) + emptyGroupsRemark(job, target, command);
             Map<String, String> oldFields = storedRules.getOrDefault(target, Map.of());
             if (changes.compare(ruleSet.row(), title, oldFields, newFields)) {
                 commands.add(command);

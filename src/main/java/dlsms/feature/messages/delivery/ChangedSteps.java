@@ -3,6 +3,7 @@ package dlsms.feature.messages.delivery;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.CheckInTerms;
+import dlsms.core.model.Groups;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PersonalNotice;
@@ -101,11 +102,11 @@ final class ChangedSteps {
     private boolean isAffected(Reservation reservation) {
         Seat seat = state.seat(reservation.seat()).orElseThrow();
         Seat formerSeat = change.formerSeats().getOrDefault(seat.id(), seat);
-        String group = User.groupOf(state.user(reservation.user()));
-        String formerGroup = change.formerGroups().getOrDefault(reservation.user(), group);
+        Groups groups = User.groupsOf(state.user(reservation.user()));
+        Groups formerGroups = change.formerGroups().getOrDefault(reservation.user(), groups);
         Instant start = reservation.slot().start();
-        BookingRules now = state.rules().at(Scope.of(seat).of(group), start);
-        BookingRules before = formerRules.at(Scope.of(formerSeat).of(formerGroup), start);
+        BookingRules now = state.rules().at(state.rules().scopeFor(Scope.of(seat), groups), start);
+        BookingRules before = formerRules.at(formerRules.scopeFor(Scope.of(formerSeat), formerGroups), start);
         if (reservation.isAway()) {
             return !ReturnTerms.of(now, reservation).equals(ReturnTerms.of(before, reservation));
         }

@@ -61,13 +61,22 @@ const formatDate = (day, year) =>
 const periods = (list) => ({ periods: formatTimesOfDay(list).replace(/-/g, '–') });
 
 /**
+ * Names the first of the user's groups that the rules exclude, if there is one.
+ * @param {{groups_excluded?: string}} rules @param {string[]} groups
+ */
+export function exclusionText(rules, groups) {
+  const group = groups.find((each) => splitList(rules.groups_excluded).includes(each));
+  return group && say('rule.group-excluded', { group });
+}
+
+/**
  * @param {BookingRules} rules
- * @param {string} group the user's group
+ * @param {string[]} groups the user's groups
  * @returns {Sentences}
  */
-const peopleSentences = (rules, group) => ({
+const peopleSentences = (rules, groups) => ({
   groups_only: rules.groups_only && say('rule.groups-only', { groups: rules.groups_only }),
-  groups_excluded: splitList(rules.groups_excluded).includes(group) && say('rule.group-excluded', { group }),
+  groups_excluded: exclusionText(rules, groups),
   people_min: !(rules.people_min === 1 && rules.confirmations_min) && countSentence('rule.people', rules.people_min),
   confirmations_min: countSentence('rule.confirm', rules.confirmations_min),
   confirm_minutes: rules.confirmations_min && durationSentence('rule.confirm-within', rules.confirm_minutes),
@@ -235,10 +244,10 @@ function describeSource(source) {
 /**
  * Returns the rules' sentences, each with the name of its rule.
  * @param {BookingRules} allRules
- * @param {string} group the user's group
+ * @param {string[]} groups the user's groups
  * @param {boolean} [includesUnrestricted] whether to include values that restrict nothing
  */
-function sentencesOf(allRules, group, includesUnrestricted) {
+function sentencesOf(allRules, groups, includesUnrestricted) {
   /** @type {BookingRules} */
   const rules = Object.fromEntries(
     Object.entries(allRules).filter(
@@ -255,13 +264,13 @@ function sentencesOf(allRules, group, includesUnrestricted) {
     noShowSentences,
     waitlistSentences,
   ]
-    .flatMap((part) => Object.entries(part(rules, group)))
+    .flatMap((part) => Object.entries(part(rules, groups)))
     .filter(([, each]) => each);
 }
 
 /** Returns the sentences of the quotas that are set for the area itself. @param {BookingRules} rules */
 export const areaQuotas = (rules) =>
-  sentencesOf(rules, '')
+  sentencesOf(rules, [])
     .filter(
       ([name]) =>
         /^(day|week|month|term)_.*_max$/.test(name) && rules.sources?.some(({ rule, area }) => rule === name && area),
@@ -271,11 +280,11 @@ export const areaQuotas = (rules) =>
 /**
  * Renders the rules as lists, grouped by dates and reason so that each is stated only once.
  * @param {BookingRules} rules
- * @param {string} group the user's group
+ * @param {string[]} groups the user's groups
  * @param {string} [from] the first day of a later period; only the rules that begin then are shown
  * @param {string[]} weekdays the weekdays to which that period's rules are limited
  */
-export function ruleLists(rules, group, from, weekdays = []) {
+export function ruleLists(rules, groups, from, weekdays = []) {
   const sourceOf = (/** @type {string} */ name) => rules.sources?.find((each) => each.rule === name);
   const startingRules =
     rules.sources?.filter((each) => from && each.first_day === from && String(each.weekdays ?? '') === String(weekdays))
@@ -285,8 +294,8 @@ export function ruleLists(rules, group, from, weekdays = []) {
   const otherRules = Object.fromEntries(
     Object.entries(rules).filter(([name]) => !startingRules.some((each) => each.rule === name)),
   );
-  const unchangedSentences = from ? sentencesOf(otherRules, group, true).map(([, each]) => each) : [];
-  const sentences = sentencesOf(rules, group, Boolean(from)).filter(([, each]) => !unchangedSentences.includes(each));
+  const unchangedSentences = from ? sentencesOf(otherRules, groups, true).map(([, each]) => each) : [];
+  const sentences = sentencesOf(rules, groups, Boolean(from)).filter(([, each]) => !unchangedSentences.includes(each));
   /** @type {Map<string, unknown[]>} */
   const lists = new Map();
   for (const [name, sentence] of sentences) {

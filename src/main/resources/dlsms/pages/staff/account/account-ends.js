@@ -6,6 +6,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { formatGroups } from '../../shared/domain/groups.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
 import { quoteBadValue } from '../common/bad-value.js';
 import { submittedValues, form, saveButton, saveTable, select } from '../common/components.js';
@@ -99,7 +100,7 @@ const saveListButton = (users, name) =>
   html`<button type="button" @click=${() =>
     saveTable(name, [
       ['student_id', 'name', 'group', 'email'],
-      ...users.map((each) => [each.student_id ?? '', each.name ?? '', each.group ?? '', each.email ?? '']),
+      ...users.map((each) => [each.student_id ?? '', each.name ?? '', formatGroups(each.groups), each.email ?? '']),
     ])}>${say('ends.save-list')}</button>`;
 
 /** @param {number} total */
@@ -122,7 +123,7 @@ const expiringAccountList = ({ ending_count: total = 0 }) =>
       <th scope="col" colspan="2">${say('ends.on')}</th></tr></thead>
     <tbody>${state.ending.slice(0, visibleRowsMax).map(
       (each) => html`<tr>
-      <td>${each.name}</td><td>${each.student_id}</td><td>${each.group}</td>
+      <td>${each.name}</td><td>${each.student_id}</td><td>${formatGroups(each.groups)}</td>
       <td>${each.email || say('ends.no-mail')}${bounceNote(each)}</td>
       <td>${formatDay(parseTime(each.end_time))}</td>
       <td><button aria-label=${say('ends.keep-of', { name: each.name ?? '' })} @click=${() => keepAccounts([each])}>
@@ -208,7 +209,11 @@ function missingList({ users, total_count: total }, selectedUsers) {
   if (!users.length) {
     return html`<p role="status"><b>${say('ends.nobody-missing')}</b></p>`;
   }
-  const groups = [...new Set(users.map((each) => each.group))].map((group) => users.filter((u) => u.group === group));
+  const groupsOf = (/** @type {User} */ user) => (user.groups?.length ? user.groups : ['']);
+  const groups = [...new Set(users.flatMap(groupsOf))].map((name) => ({
+    name,
+    members: users.filter((each) => groupsOf(each).includes(name)),
+  }));
   const withoutEmailCount = [...selectedUsers].filter((each) => !each.email || each.email_bounce_time).length;
   const mailNote = isMailOff() ? say('ends.mail-off') : withoutEmailCount && sayCount('ends.untold', withoutEmailCount);
   return html`
@@ -216,12 +221,8 @@ function missingList({ users, total_count: total }, selectedUsers) {
     ${2 * total > (capacity.known?.user_count ?? 0) ? html`<p class="alert">${say('ends.most')}</p>` : nothing}
     ${
       groups.length > 1
-        ? html`<div class="row groups">${groups.map((group) =>
-            selectionBox(
-              `${group[0].group || say('ends.no-group')} (${formatNumber(group.length)})`,
-              group,
-              selectedUsers,
-            ),
+        ? html`<div class="row groups">${groups.map(({ name, members }) =>
+            selectionBox(`${name || say('ends.no-group')} (${formatNumber(members.length)})`, members, selectedUsers),
           )}</div>`
         : nothing
     }
@@ -230,7 +231,7 @@ function missingList({ users, total_count: total }, selectedUsers) {
         <th scope="col">${say('staff.group')}</th></tr></thead>
       <tbody>${users.slice(0, visibleRowsMax).map(
         (each) => html`<tr><td>${selectionBox(each.name ?? '', [each], selectedUsers)}</td>
-        <td>${each.student_id}</td><td>${each.group}</td></tr>`,
+        <td>${each.student_id}</td><td>${formatGroups(each.groups)}</td></tr>`,
       )}</tbody></table></div>
     ${truncationNote(users.length)}
     ${mailNote ? html`<p>${mailNote}</p>` : nothing}

@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
+import { formatGroups } from '../../shared/domain/groups.js';
 import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { codesView, hasCodes, showCodes } from '../common/codes.js';
 import { field, form, formValues } from '../common/components.js';
@@ -11,7 +12,7 @@ import { dismissDialog, loadOptional, may, show, showDialog, worksEverywhere } f
 import * as feedback from '../common/feedback.js';
 import { loadPageData, withPageData, loading, updatePageData } from '../common/view-state.js';
 import { importTable } from '../imports/tables.js';
-import { openPerson } from './person.js';
+import { groupsField, openPerson } from './person.js';
 import { allRoles, staffRoleName, roleFields } from './roles.js';
 
 /** @typedef {import('../common/desk.js').User} User */
@@ -132,12 +133,13 @@ const sharedCards = () => html`
 const table = (users, label) => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${label}><table class="table">
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
-      <th scope="col">${say('staff.card')}</th><th scope="col">${say('staff.group')}</th>
+      <th scope="col">${say('staff.card')}</th><th scope="col">${say('staff.groups')}</th>
       <th scope="col">${say('staff.standing')}</th></tr></thead>
     <tbody>${users.map(
       (each) => html`<tr>
       <td><button class="name" @click=${() => openPerson(each)}>${each.name}</button></td>
-      <td>${each.student_id}</td><td>${each.card}</td><td>${each.group}</td><td>${accountStatus(each)}</td></tr>`,
+      <td>${each.student_id}</td><td>${each.card}</td><td>${formatGroups(each.groups)}</td>
+      <td>${accountStatus(each)}</td></tr>`,
     )}</tbody>
   </table></div>`;
 
@@ -171,6 +173,7 @@ function openAddUserDialog() {
   /** @param {Record<string, string>} values */
   async function send(values) {
     const isRetry = Boolean(account);
+    roles.check(values);
     account ??= await createAccount(values);
     if (!account) {
       return;
@@ -202,7 +205,7 @@ const accountFields = () => html`
   <div class="pair">${field(say('staff.id'), 'student_id', '', { isNeeded: true, max: 64 })}
     ${field(say('staff.card'), 'card', '', { max: 64 })}</div>
   ${field(say('staff.email'), 'email', '', { type: 'email' })}
-  ${field(say('staff.group'), 'group', '', { max: 50, hint: say('staff.group-hint') })}`;
+  ${groupsField()}`;
 
 /**
  * Adds a user via a one-row import, or shows why not. The user gets a sign-in code, so staff never see a password.

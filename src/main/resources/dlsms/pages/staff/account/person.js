@@ -4,7 +4,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-file.js';
 import { formatDay, libraryNow, parseTime } from '../../shared/base/times.js';
-import { sayCount, languageName, languages, say } from '../../shared/base/words.js';
+import { languageName, languages, say } from '../../shared/base/words.js';
+import { formatGroups, parseGroups } from '../../shared/domain/groups.js';
 import { copyableText } from '../../shared/ui/copy.js';
 import { checkbox, field, form, formValues, reasonField, select } from '../common/components.js';
 import {
@@ -17,7 +18,6 @@ import {
   showDialog,
   seatKind,
   seatNameOf,
-  anyPlaceName,
 } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { changedValues } from '../common/guarded-save.js';
@@ -35,6 +35,7 @@ import {
 } from '../reservations/reservation.js';
 import { ownedKeys } from './keys.js';
 import { mayChangeAccount, roleFields } from './roles.js';
+import { blockFields, hasPenalties, standing } from './standing.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
@@ -55,15 +56,16 @@ export function openPerson(user, matchDescription) {
   let userLoans;
   const keys = may('administer') ? ownedKeys(user) : undefined;
   const canEditUser = mayChangeAccount(user);
+  const mayHaveReservations = () => reservations?.some((each) => isActive(each) && each.user_id === user.id) ?? true;
   showDialog(() =>
     form(
       user.name ?? '',
       html`
     <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${
-      user.group ? ` · ${user.group}` : ''
+      user.groups?.length ? ` · ${formatGroups(user.groups)}` : ''
     }</p>
     ${matchDescription ? html`<p><b>${matchDescription}</b></p>` : nothing}
-    ${accountStatus(user)}
+    ${standing(user)}
     ${user.email_bounce_time ? bounceNotice(user, canEditUser) : nothing}
     <h3>${say('staff.seats-of')}</h3>
     ${
@@ -109,7 +111,8 @@ export function openPerson(user, matchDescription) {
     ${
       canEditUser
         ? html`
-      <button type="button" @click=${() => openEditDialog(user, keys?.warning)}>${say('staff.edit')}</button>
+      <button type="button" @click=${() => openEditDialog(user, mayHaveReservations, keys?.warning)}
+        >${say('staff.edit')}</button>
       <button type="button" @click=${() => createSignInCode(user)}>${say('staff.code')}</button>
       <button type="button" @click=${() => downloadPersonalData(user)}>${say('staff.save-data')}</button>`
         : nothing
@@ -176,30 +179,6 @@ const removeSecondFactor = (user) =>
     ),
   );
 
-/** @param {User} user */
-const localSuspensions = (user) =>
-  user.local_suspensions?.filter((each) => parseTime(each.end_time) > libraryNow()) ?? [];
-
-/** @param {User} user */
-function accountStatus(user) {
-  const noShowCount = user.no_show_times?.length ?? 0;
-  return html`
-    ${user.blocked ? html`<p class="alert">${say('staff.is-blocked')}</p>` : nothing}
-    ${
-      user.paused_until_time
-        ? html`<p class="alert">${say('staff.is-paused', { day: formatDay(parseTime(user.paused_until_time)) })}</p>`
-        : nothing
-    }
-    ${localSuspensions(user).map(
-      (each) =>
-        html`<p class="alert">${say('staff.is-paused-here', {
-          place: anyPlaceName(each),
-          day: formatDay(parseTime(each.end_time)),
-        })}</p>`,
-    )}
-    ${noShowCount ? html`<p class="small">${sayCount('staff.missed', noShowCount)}</p>` : nothing}`;
-}
-
 /** @param {User} user @param {boolean} mayResume */
 const bounceNotice = (user, mayResume) => html`
   <p class="alert">${say('staff.bounced', {
@@ -236,8 +215,14 @@ const languageChoices = (currentLanguage = '') => [
     : []),
 ];
 
-/** @param {User} user @param {() => unknown} [keysWarning] */
-function openEditDialog(user, keysWarning) {
+/** @param {string[]} [groups] */
+export const groupsField = (groups) => html`
+  ${field(say('staff.groups'), 'group', formatGroups(groups), { max: 1_100, hint: say('staff.groups-example') })}
+  <p class="small">${say('staff.groups-how')}</p>`;
+
+/** @param {User} user @param {() => boolean} hasReservations @param {() => unknown} [keysWarning] */
+function openEditDialog(user, hasReservations, keysWarning) {
+  const block = blockFields(user, hasReservations);
   const roles = roleFields(user);
   const isOwn = user.id === desk.user?.id; // users can't change their own role
   showDialog(() =>
@@ -247,29 +232,30 @@ function openEditDialog(user, keysWarning) {
     ${field(say('staff.name'), 'name', user.name, { isNeeded: true, focus: true })}
     <div class="pair">${field(say('staff.id'), 'student_id', user.student_id, { isNeeded: true, max: 64 })}
       ${field(say('staff.card'), 'card', user.card, { max: 64 })}</div>
-    ${field(say('staff.group'), 'group', user.group, { max: 50, hint: say('staff.group-hint') })}
+    ${groupsField(user.groups)}
     <div class="pair">${field(say('staff.email'), 'email', user.email, { type: 'email', max: 254 })}
       ${select(say('staff.message-language'), 'language', languageChoices(user.language), user.language)}</div>
     ${isOwn ? nothing : roles.view()}
-    ${checkbox(say('staff.block'), 'blocked', user.blocked)}
+    ${block.view()}
     ${isOwn ? nothing : keysWarning?.()}
-    ${
-      user.no_show_times?.length || user.paused_until_time || localSuspensions(user).length
-        ? checkbox(say('staff.forgive'), 'forgive')
-        : nothing
-    }
+    ${hasPenalties(user) ? checkbox(say('staff.forgive'), 'forgive') : nothing}
     ${user.linked_services?.length ? checkbox(say('staff.unlink'), 'unlink') : nothing}
     ${reasonField(say('staff.reason-may-be-shown'))}`,
       {
         text: say('staff.save'),
         said: say('staff.said-changed', { name: user.name ?? '' }),
         send: async (values) => {
-          const { name, student_id: id, card, group, email, language } = values;
+          if (!isOwn) {
+            roles.check(values);
+          }
+          const { name, student_id: id, card, email, language } = values;
+          const groups = parseGroups(values.group);
           const body = {
             // Only what staff have changed, so that a colleague's change, such as a block, isn't undone.
-            ...changedValues(user, { name, student_id: id, card, group, email, language }),
+            ...changedValues(user, { name, student_id: id, card, email, language }),
+            ...(values.group === formatGroups(user.groups) ? {} : groups.length ? { groups } : { group: '' }),
             ...(isOwn || JSON.stringify(roles.changes(values)) === shownRoles ? {} : roles.changes(values)),
-            blocked: Boolean(values.blocked) === Boolean(user.blocked) ? undefined : Boolean(values.blocked),
+            ...block.changes(values),
             forgive_no_shows: Boolean(values.forgive),
             unlink: Boolean(values.unlink) || undefined,
             reason: values.reason,

@@ -1,6 +1,7 @@
 /** The form fields for a user's role and its branches. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { Problem } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
 import { checkbox, select, inputValue } from '../common/components.js';
 import { desk, may, show } from '../common/desk.js';
@@ -32,8 +33,8 @@ export const staffRoleName = (user) => (roleOf(user) === 'STUDENT' ? '' : roleNa
 export const mayChangeAccount = (user) => may(user.role === 'STUDENT' ? 'administer' : 'full');
 
 /**
- * Creates the role fields for one dialog. Returns a function that renders them and a function that converts their
- * values to request fields.
+ * Creates the role fields for one dialog. Returns functions that render them, check their values, and convert those
+ * to request fields.
  * @param {Partial<User>} user
  */
 export function roleFields(user = {}) {
@@ -76,6 +77,14 @@ export function roleFields(user = {}) {
           : nothing
       }
       ${branchRoles.includes(role) ? branchFields() : nothing}`,
+    /** Refuses a role without a branch, which the API would take for no role. @param {Record<string, string>} values */
+    check(values) {
+      const hasBranch = values['all-branches'] || branchIds.some((_, at) => values[`branch-${at}`]);
+      if (branchRoles.includes(role) && !hasBranch) {
+        document.getElementById('dialog-title')?.scrollIntoView();
+        throw new Problem(400, { detail: say('staff.role-needs-library', { role: roleName(role) }) });
+      }
+    },
     /** @param {Record<string, string>} values */
     changes: (values) => ({
       role: libraryRoles.includes(role) ? 'STUDENT' : role,

@@ -266,9 +266,11 @@ function formatValue(name, value, branch, placeName) {
     language: () => languageName(value),
     default_language: () => languageName(value),
     message_channels: () => value.split(' ').map(describeChannels).join('; '),
+    more_groups: () => value.split('\n').join('; '),
     page_language: () => languageName(value),
     terms_language: () => languageName(value),
     presence: () => optionalText(`staff.choice-${value}`),
+    blocked_until_at: () => dayAndTime(value),
     ends_at: () => dayAndTime(value),
     notice_end_time: () => dayAndTime(value),
     paused_in: () =>

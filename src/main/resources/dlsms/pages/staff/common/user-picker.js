@@ -6,7 +6,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { whenLoaded, Read } from '../../shared/ui/view-state.js';
 import { findPeople, moreMatchesHint, inputValue } from './components.js';
-import { desk, loadOptional, may, show } from './desk.js';
+import { desk, loadOptional, show } from './desk.js';
 
 /** @typedef {import('./desk.js').User} User */
 
@@ -97,7 +97,7 @@ export const personPicker = () =>
     : html`<div>
     <label class="field">${say('staff.for-whom')}
       <input name="who" type="search" autocomplete="off" autofocus
-        placeholder=${say(may('manage') ? 'staff.who-hint' : 'staff.who-hint-desk')} @input=${onInput}
+        placeholder=${say('staff.who-hint')} @input=${onInput}
         @keydown=${onKeyDown}></label>
     ${state.search ? whenLoaded(state.search, matches, state.people.length ? '' : say('today.found-none')) : nothing}
   </div>`;

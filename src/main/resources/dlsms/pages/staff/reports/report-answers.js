@@ -203,6 +203,39 @@ export function areasSection(report, branches) {
     : nothing;
 }
 
+/** Returns no groups if their figures would be incomplete, or those of everybody. @param {Report} report */
+const reportedGroups = (report) =>
+  !report.nameless_reservations && report.groups.some((each) => each.group) ? [...report.groups] : [];
+
+/** @param {Report} report */
+export function groupsSection(report) {
+  const minutesOf = (/** @type {Report['groups'][number]} */ each) => Number(each.used_minutes);
+  const groups = reportedGroups(report)
+    .filter(minutesOf)
+    .sort((one, other) => minutesOf(other) - minutesOf(one));
+  const shareOf = (/** @type {Report['groups'][number]} */ each) => minutesOf(each) / totals(report).used_minutes;
+  return groups.length
+    ? reportSection(
+        'who',
+        say('report.who-answer', {
+          group: groups[0].group || say('report.other-groups'),
+          share: formatPercent(shareOf(groups[0])),
+        }),
+        html`
+    ${barTable(
+      say('report.who-groups'),
+      [say('report.group'), say('report.who-share'), say('report.hours-used')],
+      groups.map((each) => [
+        each.group || say('report.other-groups'),
+        bar(shareOf(each)),
+        formatHours(minutesOf(each)),
+      ]),
+    )}
+    <p class="small">${say('report.who-method')}</p>`,
+      )
+    : nothing;
+}
+
 /** @param {Report} report */
 export function noShowsSection(report) {
   const reportTotals = totals(report);
@@ -212,7 +245,9 @@ export function noShowsSection(report) {
   const byNoShowRate = (/** @type {Due} */ one, /** @type {Due} */ other) => noShowRate(other) - noShowRate(one);
   const areas = report.areas.filter((each) => each.used + each.no_shows).sort(byNoShowRate);
   const hasNames = !report.nameless_reservations;
-  const groups = hasNames && report.groups.some((each) => each.group) ? [...report.groups].sort(byNoShowRate) : [];
+  const groups = reportedGroups(report)
+    .filter((each) => each.used + each.no_shows)
+    .sort(byNoShowRate);
   const rateMax = Math.max(...[...areas, ...groups].map(noShowRate));
   /** @param {Due} each @returns {[import('../common/desk.js').Drawn, string, string]} */
   const cells = (each) => [

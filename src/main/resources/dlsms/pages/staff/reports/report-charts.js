@@ -22,7 +22,7 @@ const shadeCount = 5;
 
 /**
  * Renders a report section: a question, a one-sentence answer and the supporting figures.
- * @param {'full' | 'when' | 'where' | 'away' | 'change' | 'board' | 'lent' | 'picture'} name
+ * @param {'full' | 'when' | 'where' | 'who' | 'away' | 'change' | 'board' | 'lent' | 'picture'} name
  * @param {string} answer
  * @param {Drawn} content
  */

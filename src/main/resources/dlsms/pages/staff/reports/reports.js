@@ -9,7 +9,7 @@ import { areaName, branchName, desk, refreshInBackground, branchPath, show } fro
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { weekdayName } from '../common/weekdays.js';
 import { proofMethods } from '../reservations/reservation.js';
-import { occupancySection, noShowsSection, peakTimesSection, areasSection } from './report-answers.js';
+import { occupancySection, groupsSection, noShowsSection, peakTimesSection, areasSection } from './report-answers.js';
 import { whatIfSection, resetWhatIf } from './report-changes.js';
 import { bar, heatMap } from './report-charts.js';
 import {
@@ -186,7 +186,8 @@ function tabContent(report, { before: previousReport, branches = [], library = {
   }
   return tab === '#reports/no-shows'
     ? html`${noShowsSection(report)}${whatIfSection(report)}`
-    : html`${occupancySection(report, previousReport)}${peakTimesSection(report)}${areasSection(report, branches)}`;
+    : html`${occupancySection(report, previousReport)}${peakTimesSection(report)}
+      ${areasSection(report, branches)}${groupsSection(report)}`;
 }
 
 /** @param {Report} report */

@@ -222,7 +222,7 @@ export function searchBox(currentReservations) {
   }
   state.current = currentReservations;
   const results = searchResults();
-  const hint = say(may('manage') ? 'staff.find' : 'staff.find-desk');
+  const hint = say('staff.find');
   return html`
     <div class="finder">
       <input id="find" type="search" role="combobox" aria-label=${hint} placeholder=${hint}

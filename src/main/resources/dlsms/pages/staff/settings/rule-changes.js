@@ -88,7 +88,13 @@ export async function runTrial() {
 
 /** Returns the revision of the rules. */
 export async function loadRules() {
-  const { booking_rules: regular = [], weekday_rules: byWeekday = [], revision } = await ask('/v1/bookingRules');
+  const {
+    booking_rules: regular = [],
+    weekday_rules: byWeekday = [],
+    revision,
+    empty_groups: emptyGroups = [],
+  } = await ask('/v1/bookingRules');
+  draft.emptyGroups = emptyGroups;
   draft.all = [...regular, ...byWeekday];
   draft.revision = revision;
   return revision;

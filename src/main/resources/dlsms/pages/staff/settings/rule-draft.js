@@ -34,6 +34,8 @@ export const draft = {
   all: [],
   /** The revision with which `all` was read. */
   revision: '',
+  /** The groups that the saved rules name, but that nobody is in. */
+  emptyGroups: /** @type {string[]} */ ([]),
   /**
    * For each rule in effect in the selected scope, where and when that rule was set.
    * @type {Schemas['RuleSource'][]}

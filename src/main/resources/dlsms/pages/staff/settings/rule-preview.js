@@ -5,6 +5,7 @@ import { Problem } from '../../shared/api/api.js';
 import { formatDate, isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { ruleLists } from '../../shared/domain/rule-texts.js';
+import { splitList } from '../../shared/domain/slots.js';
 import { show } from '../common/desk.js';
 import { refusalLabel } from '../common/refusal-labels.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from '../common/rule-catalogue.js';
@@ -14,6 +15,7 @@ import {
   draft,
   editedRulesOf,
   layersOf,
+  savedRulesOf,
   scopeName,
   scopeOf,
   ruleChangeTime,
@@ -63,8 +65,20 @@ export function trialView() {
   if (!trial) {
     return html`<p class="small">${error ?? say('rules.trying')}</p>`;
   }
-  return html`${trial.conflicts?.map(conflictWarning)}${desksWarning(trial)}${effectView(trial)}`;
+  return html`${trial.conflicts?.map(conflictWarning)}${emptyGroupWarnings(trial.empty_groups)}
+    ${desksWarning(trial)}${effectView(trial)}`;
 }
+
+/** Warns of the groups that the selected scope's saved rules name, but that nobody is in. */
+export function savedGroupWarnings() {
+  const { group, groups_only: admitted, groups_excluded: excluded } = savedRulesOf() ?? {};
+  const named = [group, ...splitList(admitted), ...splitList(excluded)];
+  return emptyGroupWarnings(draft.emptyGroups.filter((each) => named.includes(each)));
+}
+
+/** @param {string[]} [groups] */
+const emptyGroupWarnings = (groups = []) =>
+  groups.map((group) => html`<p class="warning empty-group">${say('rules.empty-group', { group })}</p>`);
 
 /**
  * Says which rules for rooms also reach desks.
@@ -134,7 +148,9 @@ export function studentPreview() {
       );
     }
   }
-  return ruleLists(/** @type {import('../common/desk.js').Schemas['BookingRules']} */ (rules), draft.scope.group ?? '');
+  return ruleLists(/** @type {import('../common/desk.js').Schemas['BookingRules']} */ (rules), [
+    draft.scope.group ?? '',
+  ]);
 }
 
 /** @param {string} name @param {string} text */

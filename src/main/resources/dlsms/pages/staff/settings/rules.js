@@ -25,7 +25,7 @@ import {
 } from './rule-draft.js';
 import { clearFilter, ruleList, ruleSearch } from './rule-list.js';
 import { choosePreset } from './rule-presets.js';
-import { trialView, scheduleTrial, studentPreview } from './rule-preview.js';
+import { trialView, savedGroupWarnings, scheduleTrial, studentPreview } from './rule-preview.js';
 import { scopeChips } from './rule-scopes.js';
 
 /** @typedef {import('./rule-draft.js').Scope} Scope */
@@ -100,7 +100,7 @@ function editor() {
       <div class="rule-side">
         <section class="card effect" id="rule-status" tabindex="-1"><h2>${status}</h2>
           ${changeCount ? changeList() : nothing}
-          <div aria-live="polite">${changeCount ? trialView() : nothing}</div>
+          <div aria-live="polite">${changeCount ? trialView() : savedGroupWarnings()}</div>
           <p class="small">${say('rules.who-is-affected')}</p>
           ${
             changeCount

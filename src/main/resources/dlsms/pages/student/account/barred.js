@@ -1,6 +1,8 @@
-/** Explains why the user can't reserve, from what the server says about their account and their group. */
+/** Explains why the user can't reserve, from what the server says about their account and their groups. */
 
+import { formatFullDate, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { exclusionText } from '../../shared/domain/rule-texts.js';
 import { currentSuspensions, suspensionText } from '../../shared/domain/suspensions.js';
 import { loadAreaNames } from '../state/load.js';
 import { anyPlaceName } from '../state/names.js';
@@ -16,22 +18,28 @@ export function suspensionTexts(isRelevant = () => true) {
   const sentences = currentSuspensions(session.user ?? {})
     .filter((each) => !each.branch || isRelevant(each))
     .map((each) => suspensionText(each.end_time, anyPlaceName(each)));
-  return session.user?.blocked ? [say('me.blocked'), ...sentences] : sentences;
+  return session.user?.blocked ? [blockText(), ...sentences] : sentences;
+}
+
+function blockText() {
+  const until = session.user?.blocked_until_time;
+  return until ? say('me.blocked-until', { day: formatFullDate(parseTime(until)) }) : say('me.blocked');
 }
 
 /**
  * Returns why a student can never reserve under these rules, or undefined. Staff may be exempt.
  * @param {import('../../shared/domain/booking-rules.js').BookingRules} rules
  */
-export function exclusionReason({ group_refusal: refusal, groups_only: groups = '' }) {
-  const { role, blocked, group = '' } = session.user ?? {};
+export function exclusionReason(rules) {
+  const { group_refusal: refusal, groups_only: admitted = '' } = rules;
+  const { role, blocked, groups = [] } = session.user ?? {};
   return role !== 'STUDENT'
     ? undefined
     : blocked
-      ? say('me.blocked')
+      ? blockText()
       : refusal === 'ONLY_FOR_GROUPS'
-        ? say('rule.groups-only', { groups })
-        : refusal && say('rule.group-excluded', { group });
+        ? say('rule.groups-only', { groups: admitted })
+        : refusal && exclusionText(rules, groups);
 }
 
 /**

@@ -18,10 +18,10 @@ const periodsMax = 10;
 
 const readPeriods = createReader(async () => {
   const [branch, area] = [place.branch, place.area];
-  const group = session.user?.group ?? '';
+  const groups = ['', ...(session.user?.groups ?? [])];
   const futurePeriods = (await fetchAllRules())
     .filter(
-      (each) => (each.branch || branch) === branch && (each.area || area) === area && (each.group || group) === group,
+      (each) => (each.branch || branch) === branch && (each.area || area) === area && groups.includes(each.group ?? ''),
     )
     .map((each) => ({ day: each.first_day ?? '', weekdays: each.weekdays ?? [] }))
     .filter(({ day }) => day > isoDate(libraryNow()))
@@ -51,12 +51,12 @@ function rulesForUser(rules) {
 /**
  * Renders today's rules. If any rule depends on the weekday, renders the rules of the next seven days instead, grouping
  * the days that have the same rules.
- * @param {string} group the user's group
+ * @param {string[]} groups the user's groups
  */
-export function currentRulesView(group) {
+export function currentRulesView(groups) {
   const week = Array.from({ length: 7 }, (_, days) => daysAfter(isoDate(libraryNow()), days));
   if (!week.some((day) => rulesOn(day).sources?.some((each) => each.weekdays?.length))) {
-    return ruleLists(rulesForUser(place.rules), group);
+    return ruleLists(rulesForUser(place.rules), groups);
   }
   /** @type {Map<string, string[]>} */
   const daysByRules = new Map();
@@ -66,14 +66,14 @@ export function currentRulesView(group) {
   }
   return [...daysByRules.values()].map(
     (days) => html`
-    <h3>${weekdayList(days.map(weekdayOf))}</h3>${ruleLists(rulesForUser(rulesOn(days[0])), group)}`,
+    <h3>${weekdayList(days.map(weekdayOf))}</h3>${ruleLists(rulesForUser(rulesOn(days[0])), groups)}`,
   );
 }
 
-/** @param {string} group the user's group */
-export function laterRulesView(group) {
+/** @param {string[]} groups the user's groups */
+export function laterRulesView(groups) {
   const lists = (laterRulesRead().value ?? []).flatMap(({ day, weekdays, rules }) =>
-    ruleLists(rulesForUser(rules), group, day, weekdays),
+    ruleLists(rulesForUser(rules), groups, day, weekdays),
   );
   return lists.length ? html`<h3>${say('rule.upcoming')}</h3>${lists}` : nothing;
 }

@@ -11,6 +11,7 @@ import {
   staysSignedIn,
 } from '../../shared/api/session.js';
 import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
+import { formatGroups } from '../../shared/domain/groups.js';
 import { addSecondFactor } from '../../shared/ui/credentials.js';
 import { helpLink } from '../../shared/ui/help.js';
 import { nameAndLogo, legalLinks, loadLibrary } from '../../shared/ui/library.js';
@@ -165,7 +166,7 @@ function messagesSetting() {
 }
 
 /** @param {User} user */
-function librarySettings({ group = '', card }) {
+function librarySettings({ groups = [], card }) {
   const contact = areaOf()?.contact || place.branches.find((each) => each.id === place.branch)?.contact;
   const fact = (/** @type {string} */ title, /** @type {string} */ value) =>
     html`<p class="entry acts"><span>${title}</span><small>${value}</small></p>`;
@@ -173,7 +174,7 @@ function librarySettings({ group = '', card }) {
     setting(
       { name: 'booking-rules', title: say('me.rules') },
       html`<small>${locationText({ branch: place.branch, area: place.area })}</small>
-        ${currentRulesView(group)}${laterRulesView(group)}`,
+        ${currentRulesView(groups)}${laterRulesView(groups)}`,
     ),
     helpLink('docs/students.md', html`<span class="grow">${say('help')}</span>`, 'entry'),
     contact
@@ -181,7 +182,7 @@ function librarySettings({ group = '', card }) {
       : nothing,
     termsCard(),
     fact(say('me.card'), card || say('me.no-card')),
-    group ? fact(say('me.group'), group) : nothing,
+    groups.length ? fact(say(groups.length > 1 ? 'me.groups' : 'me.group'), formatGroups(groups)) : nothing,
   ];
 }
 

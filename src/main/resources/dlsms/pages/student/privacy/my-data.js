@@ -5,6 +5,7 @@ import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-f
 import { checkSession } from '../../shared/api/session.js';
 import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../shared/base/times.js';
 import { languageName, loadTexts, locale, say } from '../../shared/base/words.js';
+import { formatGroups } from '../../shared/domain/groups.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { attempt } from '../actions/attempt.js';
@@ -110,7 +111,9 @@ const facts = ({ account, ...data }) => [
   [dataText('name'), account.name],
   [say('me.student-id'), account.student_id],
   [say('me.card'), account.card],
-  [say('me.group'), account.group],
+  [say(account.groups?.length > 1 ? 'me.groups' : 'me.group'), formatGroups(account.groups)],
+  [dataText('block-reason'), account.block_reason],
+  [dataText('blocked-until'), formatDateTime(account.blocked_until_time)],
   [say('messages.email'), account.email],
   [dataText('bounced'), formatDateTime(account.email_bounce_time)],
   [say('me.language'), joinParts(...new Set([account.language, account.page_language].map(languageName)))],

@@ -24,7 +24,7 @@ export const hasKey = (loan) => loan.key_state === 'OUT' && !loan.is_code;
  * @param {{groups: string[]}} terms
  */
 export const isForMyGroup = ({ groups }) =>
-  !groups.length || groups.some((group) => comparisonKey(group) === comparisonKey(session.user?.group ?? ''));
+  !groups.length || groups.some((group) => session.user?.groups?.map(comparisonKey).includes(comparisonKey(group)));
 
 /**
  * Returns the hints, most urgent first.

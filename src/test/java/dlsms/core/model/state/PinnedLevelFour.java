@@ -15,6 +15,7 @@ import dlsms.core.model.AccountLifecycle;
 import dlsms.core.model.AccountSecurity;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.AllocationTerms;
+import dlsms.core.model.Block;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.DrawEntry;
@@ -120,6 +121,7 @@ final class PinnedLevelFour {
                 new Assignment(StaffRole.DESK, List.of("Main"), false),
                 true,
                 List.of(),
+                Block.NONE,
                 1,
                 2,
                 3,

@@ -4,7 +4,9 @@ import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountHistory;
 import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
+import dlsms.core.model.Groups;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Ownership;
@@ -56,7 +58,8 @@ final class PinnedLevelSeven {
                         .with(Optional.of(new Offer(new SeatId(1), LATER, PinnedState.time(1), Offer.Kind.HELD, true))),
                 quietWindowSeat()
                         .with(ReservationDetails.DEFAULT.with(Stay.SINGLE_RESERVATION.with(
-                                new Stay.UndoableMove(new ReservationId(69), PinnedState.time(2))))));
+                                new Stay.UndoableMove(new ReservationId(69), PinnedState.time(2))))),
+                userWithGroupsAndBlock());
     }
 
     private static WaitlistEntry markedEntry(WaitlistMark mark) {
@@ -90,6 +93,22 @@ final class PinnedLevelSeven {
     private static User userWithFormerGroup() {
         return new User(new UserId(72), "S72", "Hal", "", Role.STUDENT, Instant.EPOCH, AccountDetails.NEW)
                 .with(AccountHistory.NONE.with(new AccountHistory.FormerGroup("bachelor", PinnedState.time(3))));
+    }
+
+    private static User userWithGroupsAndBlock() {
+        var block = new Block("Noise", Optional.of(PinnedState.time(3)));
+        var user = new User(
+                new UserId(73),
+                "S73",
+                "Ida",
+                "",
+                Role.STUDENT,
+                Instant.EPOCH,
+                AccountDetails.NEW.with(AccountAccess.NONE.with(block)));
+        return UserChange.NONE
+                .withBlocked(Optional.of(true))
+                .withGroups(Optional.of(Groups.of("law", "access")))
+                .applyTo(user);
     }
 
     private static User userWithAdoptedKey() {

@@ -108,9 +108,9 @@ class PeopleTableTest {
                 "序号,学号,学生姓名,学院,学籍状态;1,2026001,王小明,文学院,在读 # 2026001|王小明|-|-|-",
                 "学号,姓,名;2026001,欧阳,小明 # 2026001|欧阳小明|-|-|-",
                 "borrowernumber,cardnumber,surname,firstname,categorycode,userid;5,23529001,Acosta,Edna,PT,edna"
-                        + " # edna|Edna Acosta|PT|23529001|-",
+                        + " # edna|Edna Acosta|pt|23529001|-",
                 "Primary Identifier,Last Name,First Name,User Group,Barcode,Status;E1,Smith,John,Staff,99,Active"
-                        + " # E1|John Smith|Staff|99|-",
+                        + " # E1|John Smith|staff|99|-",
                 "Student ID,Name,Status;A1,Ann,Bachelor # A1|Ann|Bachelor|-|-",
                 "Student ID,Name,Status;A1,Ann,withdrawn # A1|Ann|-|-|yes",
                 "Student ID,Name,Blocked;A1,Ann,Y # A1|Ann|-|-|yes",

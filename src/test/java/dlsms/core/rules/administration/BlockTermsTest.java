@@ -1,0 +1,105 @@
+package dlsms.core.rules.administration;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Block;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Level;
+import dlsms.core.notification.PersonalNotices;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.Library;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the reason and the end of a block, and what it does to reservations. */
+class BlockTermsTest {
+
+    private Campus campus = new Campus();
+
+    private static UserChange block(Optional<Instant> until, boolean cancels) {
+        return UserChange.NONE.withBlocked(Optional.of(true)).with(new UserChange.BlockOptions(until, cancels));
+    }
+
+    private void changeAnn(UserChange change, String reason) {
+        campus.library.does(Library.STAFF.withReason(reason), new LibraryCommand.ChangeUser(campus.ann.id(), change));
+    }
+
+    private AccountDetails ann() {
+        return campus.library.state.user(campus.ann.id()).orElseThrow().details();
+    }
+
+    @Test
+    void blockEndsByItselfAndTheUserIsTold() {
+        List<PersonalNotice> notices = new ArrayList<>();
+        campus.library.setEntryListener(entry -> notices.addAll(PersonalNotices.forMessages(entry)));
+        Optional<Instant> end = Optional.of(campus.at("12:00"));
+        changeAnn(block(end, false), "Noise");
+        assertThat(ann().access().block()).isEqualTo(new Block("Noise", end));
+        assertThat(campus.library.state.nextDeadline()).isEqualTo(end);
+
+        campus.waitsUntil("11:59");
+        refused(Refusal.BLOCKED, campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
+        campus.ticksUntil("12:00");
+
+        assertThat(ann().access().block()).isEqualTo(Block.NONE);
+        assertThat(notices)
+                .extracting(PersonalNotice::kind)
+                .containsExactly(PersonalNotice.Kind.BLOCKED, PersonalNotice.Kind.UNBLOCKED);
+        accepted(campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
+    }
+
+    @Test
+    void blockThatIsSetAgainKeepsItsReasonAndLosesItsEnd() {
+        changeAnn(block(Optional.of(campus.at("12:00")), false), "Noise");
+        changeAnn(block(Optional.empty(), false), "");
+
+        assertThat(ann().access().block()).isEqualTo(new Block("Noise", Optional.empty()));
+        assertThat(campus.library.state.nextDeadline()).isEmpty();
+    }
+
+    @Test
+    void reservationsEndOnlyIfStaffAskForIt() {
+        campus.library.checkIn(accepted(campus.ann.reserves(DESK, campus.from("08:00", "10:00"))));
+        accepted(campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
+        campus.waitsUntil("09:00");
+
+        changeAnn(block(Optional.empty(), false), "");
+        assertThat(campus.open(campus.ann)).hasSize(2);
+
+        changeAnn(block(Optional.empty(), true), "");
+        assertThat(campus.open(campus.ann)).isEmpty();
+        assertThat(ann().allNoShows()).isEmpty();
+    }
+
+    @Test
+    void anEarlierEndIsAsSensitiveAsUnblocking() {
+        changeAnn(block(Optional.of(campus.at("12:00")), false), "");
+        var user = campus.library.state.user(campus.ann.id()).orElseThrow();
+
+        assertThat(block(Optional.of(campus.at("11:00")), false).changesAccess(user))
+                .isTrue();
+        assertThat(block(Optional.of(campus.at("13:00")), false).changesAccess(user))
+                .isFalse();
+    }
+
+    @Test
+    void nothingNewIsStoredDuringAnUpgrade() {
+        campus = new Campus(Level.OLDEST);
+        changeAnn(block(Optional.empty(), false), "Noise");
+
+        assertThat(ann().isBlocked()).isTrue();
+        assertThat(ann().access().block()).isEqualTo(Block.NONE);
+        assertThat(new LibraryCommand.ChangeUser(campus.ann.id(), block(Optional.empty(), true)).requiredLevel())
+                .isEqualTo(Level.SEVEN);
+    }
+}
