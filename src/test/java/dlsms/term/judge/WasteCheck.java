@@ -7,6 +7,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -58,7 +59,10 @@ final class WasteCheck {
     private final Set<WaitlistId> offeredEntries = new HashSet<>();
 
     /** When the rules last ended each entry's turn, which can be before the latest time that {@link Turns} allows. */
-    private final Map<WaitlistId, Instant> endedTurns = new TreeMap<>();
+    private final Map<WaitlistId, EndedTurn> endedTurns = new TreeMap<>();
+
+    /** @param nextEntries the entries that were waiting then, and that no other offer kept from the seat */
+    private record EndedTurn(Instant time, List<WaitlistId> nextEntries) {}
 
     private enum Occasion {
         RELEASE("a released seat"),
@@ -88,7 +92,7 @@ final class WasteCheck {
         for (Step.Change<WaitlistEntry> change : entries) {
             waiting.remove(change.record().id());
             if (change.cause() == Cause.TURN_ENDED) {
-                endedTurns.put(change.record().id(), step.time());
+                recordEndOfTurn(change.before().orElseThrow(), step.time());
             }
             change.record()
                     .offer()
@@ -103,6 +107,21 @@ final class WasteCheck {
         for (Notifications.Notification told : observations.notifications.latestTurns()) {
             checkAt(told.time(), () -> checkEndOfTurn(told));
         }
+    }
+
+    private void recordEndOfTurn(WaitlistEntry ended, Instant time) {
+        WaitlistMark.Turn turn = ended.turn().orElseThrow();
+        Seat seat = observations.seat(turn.seat());
+        List<WaitlistId> nextEntries = waiting.values().stream()
+                .filter(entry -> entry.end().isEmpty() && Waiting.matches(entry, seat))
+                .filter(entry -> !OfferLimits.areExceeded(
+                        observations,
+                        entry,
+                        seat.id(),
+                        Waiting.wantedTime(observations, entry, seat.id(), turn.slot())))
+                .map(WaitlistEntry::id)
+                .toList();
+        endedTurns.put(ended.id(), new EndedTurn(time, nextEntries));
     }
 
     Instant nextCheckTime() {
@@ -209,17 +228,19 @@ final class WasteCheck {
             Instant next = observations.now().plus(Turns.DEFAULT_LENGTH);
             checkAt(end.isBefore(next) ? end : next, () -> checkEndOfTurn(told));
         } else {
-            // For an entry without a period that was made after the turn had ended, the seat was already free.
-            Instant freed = Optional.ofNullable(endedTurns.get(told.entry().id()))
-                    .filter(told.time()::isBefore)
-                    .orElse(Instant.MAX);
+            // An entry without a period is offered the seat only at the moment when the turn ends.
+            Optional<EndedTurn> ended = Optional.ofNullable(
+                            endedTurns.get(told.entry().id()))
+                    .filter(turn -> told.time().isBefore(turn.time()));
             check(
                     new Vacancy(
                             Occasion.END_OF_TURN,
                             told.seat(),
                             told.slot(),
                             Optional.of(told.entry().user())),
-                    entry -> entry.end().isPresent() || !entry.created().isAfter(freed));
+                    entry -> entry.end().isPresent()
+                            || ended.stream()
+                                    .allMatch(turn -> turn.nextEntries().contains(entry.id())));
         }
     }
 
