@@ -25,9 +25,11 @@ final class OpenOffers {
                 .filter(entry ->
                         entry.notified().isPresent() && notice.since().stream().allMatch(entry.created()::equals))
                 .filter(entry -> entry.offer().map(Offer::seat).orElse(seat).equals(seat))
-                .filter(entry -> entry.requestedPeriod()
-                        .flatMap(span -> state.findOverlapping(seat, span.from(notice.time())))
-                        .isEmpty())
+                // The rules withdraw an offer whose seat is taken. It can begin later than the requested period.
+                .filter(entry -> entry.offer().isPresent()
+                        || entry.requestedPeriod()
+                                .flatMap(span -> state.findOverlapping(seat, span.from(notice.time())))
+                                .isEmpty())
                 .findFirst();
     }
 

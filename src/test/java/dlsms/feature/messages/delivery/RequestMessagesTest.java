@@ -16,6 +16,7 @@ import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,25 @@ class RequestMessagesTest {
                 campus.library.state.waitlistOf(ann.id()).getFirst().id()));
 
         assertThat(mailbox.text(ann, Kind.TAKEN_OFF_WAITLIST)).contains("\n" + desk.branch() + "\n");
+    }
+
+    @Test
+    void offerForAfterATurnoverIsSentWhileTheSeatIsStillInUse() {
+        campus.sets("{turnover_minutes: 30, offer_minutes: 10}");
+        campus.changes(DESK, SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1));
+        Seat desk = campus.library.state.seat(DESK).orElseThrow();
+        Reservation leaving = accepted(campus.ben.sitsDown(DESK, campus.at("12:00")));
+        accepted(campus.cem.sitsDown(Campus.OTHER_DESK, campus.at("09:00").plusSeconds(30)));
+        Optional<Instant> start = Optional.of(campus.at("08:30"));
+        Optional<Instant> end = Optional.of(campus.at("12:00"));
+        ann.does(new LibraryCommand.JoinWaitlist(
+                ann.id(), Optional.empty(), desk.branch(), start, end, desk.area(), true));
+        campus.waitsUntil(campus.at("09:00").plusSeconds(1));
+
+        campus.ben.checksOut(leaving);
+
+        assertThat(ann.offeredSeats()).containsExactly(Campus.OTHER_DESK);
+        assertThat(mailbox.of(ann, Kind.SEAT_FREE)).hasSize(1);
     }
 
     @Test
