@@ -70,7 +70,10 @@ public final class DeadlineRestarts {
 
     /** A new message can replace these. It isn't delayed itself, so it would not hold up the deadline as they did. */
     private Stream<QueuedMessage> queuedAboutSameStay(PersonalNotice newer) {
-        return newer.reservation().filter(_ -> !newer.kind().isReminder()).stream()
+        if (newer.kind().isReminder()) {
+            return Stream.empty();
+        }
+        return newer.reservation().stream()
                 .flatMap(stay -> context.state()
                         .messages()
                         .queuedFor(newer.user())

@@ -220,9 +220,9 @@ public final class SheetReader {
     }
 
     /**
-     * Orders the separators for a file without known titles, by the number of cells in the median row. Commas also occur
-     * in names, as in "70011;Example, Mira". So the comma loses a tie, and if another separator is in every row, only
-     * that one is returned.
+     * Orders the separators for a file without known titles, by the number of cells in the median row. Commas also
+     * occur in names, as in "70011;Example, Mira". So the comma loses a tie, and if another separator is in every row,
+     * only that one is returned.
      */
     private static List<RawRows> rankSeparators(List<RawRows> separators) throws IOException {
         RawRows comma = separators.getFirst();

@@ -96,8 +96,8 @@ public record TextFile(byte[] bytes, int start, Charset charset) {
     }
 
     /**
-     * Legacy encodings accept almost any bytes, so they would garble such a file without an error. It is not simply read
-     * as UTF-8, because a few Chinese names in GB18030 can be valid UTF-8 by chance.
+     * Legacy encodings accept almost any bytes, so they would garble such a file without an error. It is not simply
+     * read as UTF-8, because a few Chinese names in GB18030 can be valid UTF-8 by chance.
      */
     private static boolean isUtf8BeyondAscii(byte[] file) {
         return hasByte(file, each -> each < 0) && isValid(file, StandardCharsets.UTF_8);
