@@ -64,6 +64,17 @@ class ChangeDialogTest {
     }
 
     @Test
+    void personsDialogNamesASeatInAnotherLibrary() {
+        int user = JsonCalls.account(node, "Una", "{'name':'Una Reyes'}").id();
+        reserve(user, seatJ7, at(9, "10:00"), at(9, "12:00"));
+        openToday();
+
+        browser.fill("#find", "Una Reyes" + Keys.ENTER);
+
+        browser.await("dialog .seats-of b", "J7");
+    }
+
+    @Test
     void endAfterClosingIsWarnedOfAndCanBeCorrected() {
         int user = reserveAndOpen("Nora Vance", seatJ7, at(3, "18:00"), at(3, "20:00"));
         browser.set("dialog [name=until]", "23:30");

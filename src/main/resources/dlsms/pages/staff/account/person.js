@@ -16,8 +16,6 @@ import {
   refreshInBackground,
   may,
   showDialog,
-  seatKind,
-  seatNameOf,
 } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { changedValues } from '../common/guarded-save.js';
@@ -29,6 +27,8 @@ import {
   isFarAhead,
   isActive,
   openReservation,
+  reservedSeatKind,
+  reservedSeatName,
   roomAnswer,
   periodText,
   statusText,
@@ -76,7 +76,7 @@ export function openPerson(user, matchDescription) {
         : reservations.length
           ? html`<ul class="seats-of">${reservations.map(
               (each) => html`<li>
-        <b id="seat-${each.id}"><span class="unseen">${seatKind(each.seat_id)} </span>${seatNameOf(each.seat_id)}</b>
+        <b id="seat-${each.id}"><span class="unseen">${reservedSeatKind(each)} </span>${reservedSeatName(each)}</b>
         <span class="grow" id="when-${each.id}">${periodText(each)} <br><small>${statusText(each)}
           ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}
         ${roomAnswer(each)}</small></span>
