@@ -337,7 +337,7 @@ public final class Browser implements AutoCloseable {
         tab.call("Emulation.setEmulatedMedia", Map.of("features", List.of(dark)));
     }
 
-    /** Types a number and Enter as a card scanner does. The keys carry their times, so a busy machine changes nothing. */
+    /** Types a number and Enter as a card scanner does. The keys carry their times, so load changes nothing. */
     public void scan(String id) {
         double seconds = System.currentTimeMillis() / 1000.0;
         for (String text : (id + "\r").split("")) {

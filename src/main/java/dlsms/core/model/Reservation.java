@@ -209,7 +209,7 @@ public record Reservation(
         return !details.uncounted() && details.source().isEmpty() && created.isBefore(moment);
     }
 
-    /** Returns whether there is a room answer, a requested feature or a purpose. They are erased with the user's account. */
+    /** Returns whether there is a room answer, a requested feature or a purpose, which an erasure removes. */
     public boolean hasPersonalInput() {
         return !details.roomAnswer().isEmpty()
                 || !details.requestedFeatures().isEmpty()

@@ -234,7 +234,8 @@ class StaffListTest {
 
     private void shiftClick(String css) {
         var point = (List<?>) browser.ask(
-                "const box = document.querySelector(arguments[0]).getBoundingClientRect(); return [box.x + 5, box.y + 5]",
+                "const box = document.querySelector(arguments[0]).getBoundingClientRect();"
+                        + " return [box.x + 5, box.y + 5]",
                 css);
         for (String type : List.of("mousePressed", "mouseReleased")) {
             browser.tell(
