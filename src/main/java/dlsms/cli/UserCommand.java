@@ -82,8 +82,7 @@ final class UserCommand {
         @Option(
                 names = "--group",
                 paramLabel = "GROUP",
-                description =
-                        "a group with its own booking rules; can be repeated; '' for none")
+                description = "a group with its own booking rules; can be repeated; '' for none")
         private List<String> groups = List.of();
 
         @Option(names = "--card", paramLabel = "NUMBER", description = "the library card number; '' for none")

@@ -12,11 +12,13 @@ import { ask, Problem } from './api.js';
  * @property {Date} [end_time]
  * @property {boolean} [check_in]
  * @property {boolean} [cancel]
+ * @property {boolean} [similar_seat]
+ * @property {boolean} [withdraw_no_show]
  */
 
 const path = '/v1/reservations:change';
 
-/** @param {Change[]} changes @returns {Promise<{previews: Preview[], preview_token: string}>} */
+/** @param {Change[]} changes @returns {Promise<Schemas['ChangeReservationsResponse']>} */
 export const previewChanges = (changes) => ask(path, { verb: 'POST', body: { changes, validate_only: true } });
 
 /**

@@ -8,15 +8,7 @@ import { languageName, languages, say } from '../../shared/base/words.js';
 import { formatGroups, parseGroups } from '../../shared/domain/groups.js';
 import { copyableText } from '../../shared/ui/copy.js';
 import { checkbox, field, form, formValues, reasonField, select } from '../common/components.js';
-import {
-  attempt,
-  dismissDialog,
-  desk,
-  loadOptional,
-  refreshInBackground,
-  may,
-  showDialog,
-} from '../common/desk.js';
+import { attempt, dismissDialog, desk, loadOptional, refreshInBackground, may, showDialog } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { changedValues } from '../common/guarded-save.js';
 import { loading, reloadPageData } from '../common/view-state.js';

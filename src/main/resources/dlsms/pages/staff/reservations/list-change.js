@@ -1,8 +1,9 @@
 /** The dialog that cancels or moves the ticked reservations, or withdraws their no-shows, after one preview. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../shared/api/api.js';
+import { Problem } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
+import { previewChanges, sendChanges } from '../../shared/api/reservation-changes.js';
 import { formatDayAndTime, inZone, parseTime } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { Read, whenLoaded } from '../../shared/ui/view-state.js';
@@ -29,9 +30,6 @@ import { userName } from './reservation.js';
 /** @typedef {import('./list-data.js').Row} Row */
 /** @typedef {import('../common/desk.js').Schemas['ChangeReservationsResponse']} Preview */
 /** @typedef {Preview['previews'][0]} Entry */
-
-/** @param {object} body @returns {Promise<Preview>} */
-const post = (body) => ask('/v1/reservations:change', { verb: 'POST', body });
 
 /** @param {Kind} kind @param {Row[]} rows @param {() => void} onDone */
 export function openListChange(kind, rows, onDone) {
@@ -76,7 +74,7 @@ class ListChange {
     } else if (key !== this.latest?.key) {
       const changes = this.changesOf(this.rows.map((each) => each.id));
       /** @type {Read<Preview>} */
-      const read = new Read(() => post({ changes, validate_only: true }), {
+      const read = new Read(() => previewChanges(changes), {
         run: loadOptional,
         isShown: () => desk.dialog === this.view && read === this.latest?.read,
       });
@@ -167,7 +165,7 @@ class ListChange {
   async send(preview, reason = '') {
     const ids = preview.previews.filter((each) => each.allowed).map((each) => each.reservation_id);
     try {
-      await post({ changes: this.changesOf(ids), reason, preview_token: preview.preview_token });
+      await sendChanges(this.changesOf(ids), preview.preview_token, reason);
     } catch (error) {
       if (error instanceof Problem && error.reason === 'PREVIEW_OUTDATED') {
         await this.latest?.read.start();
