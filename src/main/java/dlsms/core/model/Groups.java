@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A user's groups, in order of precedence. Immutable.
@@ -64,6 +65,11 @@ public record Groups(String text) implements Comparable<Groups> {
 
     public Groups withoutFirst() {
         return hasSeveral() ? new Groups(text.substring(text.indexOf(SEPARATOR) + 1)) : NONE;
+    }
+
+    /** Returns the groups with another one in place of the first. */
+    public Groups withFirst(String name) {
+        return of(Stream.concat(Stream.of(name), names().stream().skip(1)).toList());
     }
 
     public boolean isEmpty() {

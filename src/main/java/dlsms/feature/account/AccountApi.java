@@ -60,7 +60,6 @@ import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -305,13 +304,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         if (first.isEmpty()) {
             return request.hasGroup() ? Optional.of(Groups.NONE) : Optional.empty();
         }
-        List<String> names = new ArrayList<>(first.names());
-        names.addAll(accounts.get(incoming.read(), user)
-                .details()
-                .groups()
-                .withoutFirst()
-                .names());
-        return Optional.of(Groups.of(names));
+        return Optional.of(
+                accounts.get(incoming.read(), user).details().groups().withFirst(first.first()));
     }
 
     private static Assignment toAssignment(Branches given, StaffRole defaultRole) {

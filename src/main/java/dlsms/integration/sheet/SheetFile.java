@@ -172,7 +172,9 @@ public sealed interface SheetFile {
         /** Returns the table with a further column, whose cells derive from the other cells of their row. */
         public Table withDerivedColumn(Column column, Function<Map<String, String>, String> cell) {
             return withEditedCells(
-                    Stream.concat(columns.stream(), Stream.of(column.name())).toList(),
+                    Stream.concat(columns.stream(), Stream.of(column.name()))
+                            .distinct()
+                            .toList(),
                     titles,
                     cells -> cells.put(column.name(), cell.apply(cells)));
         }

@@ -71,6 +71,15 @@ class GroupsOverHttpTest {
         assertThat(ben.get(overview).toString()).contains("OTHER_GROUPS");
     }
 
+    @Test
+    void importedStatusReplacesOnlyTheFirstGroup() {
+        imports("student_id,name,group\nD1,Anna Weber,\"doctoral; access\"\n");
+
+        imports("student_id,name,status\nD1,Anna Weber,Bachelor\n");
+
+        assertThat(staff.get("/v1/users/student:D1").get("groups")).hasToString("[\"bachelor\",\"access\"]");
+    }
+
     private JsonCalls signIn(String id) {
         staff.ok("POST /v1/users/student:" + id + ":setPassword", "{'password':'password123'}");
         JsonObject session = staff.ok("POST /v1/sessions", "{'student_id':'" + id + "','password':'password123'}");

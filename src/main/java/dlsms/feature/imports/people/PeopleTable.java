@@ -48,6 +48,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -171,17 +172,41 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
 
     @Override
     public SheetFile.Table prepare(SheetFile.Table file, List<User> existing) {
-        return addNewGroupRemark(withIdsAsEmail(withWholeGroupsQuoted(file, existing), existing), existing);
+        SheetFile.Table withGroups = withFurtherGroupsKept(withWholeGroupsQuoted(file, existing), existing);
+        return addNewGroupRemark(withIdsAsEmail(withGroups, existing), existing);
     }
 
-    /** A cell that repeats a person's only group isn't split, because older lists have semicolons in names. */
-    private static SheetFile.Table withWholeGroupsQuoted(SheetFile.Table file, List<User> existing) {
-        Map<String, Groups> groupsById = existing.stream()
-                .filter(user -> user.details().groups().first().contains(";"))
+    /** A status such as "Bachelor" names one group, so it replaces only a person's first. */
+    private static SheetFile.Table withFurtherGroupsKept(SheetFile.Table file, List<User> existing) {
+        Map<String, Groups> groupsById = groupsById(existing, Groups::hasSeveral);
+        if (groupsById.isEmpty()
+                || !file.columns().contains(STATUS.name())
+                || statusLines(file.lines(), true).findAny().isPresent()) {
+            return file;
+        }
+        return file.withDerivedColumn(GROUP, cells -> {
+            Groups own = groupsById.get(TypedText.comparisonKey(cells.getOrDefault(STUDENT_ID.name(), "")));
+            String group = cells.getOrDefault(GROUP.name(), "");
+            String status = cells.getOrDefault(STATUS.name(), "");
+            return own == null || !group.isEmpty() || status.isEmpty()
+                    ? group
+                    : GroupCells.format(own.withFirst(status));
+        });
+    }
+
+    private static Map<String, Groups> groupsById(List<User> users, Predicate<Groups> isIncluded) {
+        return users.stream()
+                .filter(user -> isIncluded.test(user.details().groups()))
                 .collect(Collectors.toMap(
                         user -> TypedText.comparisonKey(user.studentId()),
                         user -> user.details().groups(),
                         (first, _) -> first));
+    }
+
+    /** A cell that repeats a person's only group isn't split, because older lists have semicolons in names. */
+    private static SheetFile.Table withWholeGroupsQuoted(SheetFile.Table file, List<User> existing) {
+        Map<String, Groups> groupsById =
+                groupsById(existing, groups -> groups.first().contains(";"));
         if (groupsById.isEmpty()) {
             return file;
         }
