@@ -66,6 +66,7 @@ class RequiredFieldsTest {
                 (terms + "'apply_until_time':%s,'number':%s,'substitute':%s}")
                         .formatted(from, source, source)
                         .replace('\'', '"'));
+        SAMPLES.put("changes", "[{\"reservation_id\":1,\"cancel\":true}]");
         SAMPLES.put("reservations", "[{\"seat_id\":5,\"start_time\":%s,\"end_time\":%s}]".formatted(from, until));
     }
 
