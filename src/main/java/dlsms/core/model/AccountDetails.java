@@ -77,7 +77,8 @@ public record AccountDetails(
 
     /** Returns whether the account has a block that no import can lift. */
     public boolean isBlockedByStaff() {
-        return isBlocked() && access.importedBlocks().isEmpty();
+        return isBlocked()
+                && (access.importedBlocks().isEmpty() || access.block().until().isPresent());
     }
 
     /** Returns the penalties of each branch and area, areas first, followed by those of the whole library. */

@@ -189,11 +189,12 @@ public final class PersonalNotices {
 
     /**
      * Returns the reason to show to a user whose request a log entry affects indirectly. The reason for new rules is a
-     * note for the audit log, and the reason for a reservation is meant for its own user.
+     * note for the audit log, and the reason for a reservation or an account is meant for its own user.
      */
     static String publicReason(OutboxEntry entry) {
         boolean isPrivate = entry.events().getFirst() instanceof LibraryEvent.Changed first
                 && (first.cause() == Cause.BOOKING_RULES_SET
+                        || first.record() instanceof User
                         || first.record() instanceof Reservation
                                 && entry.events().stream().noneMatch(PersonalNotices::changesPlace));
         return isPrivate ? "" : entry.actor().reason();
@@ -274,8 +275,9 @@ public final class PersonalNotices {
 
     private static PersonalNotice reservationNotice(
             OutboxEntry entry, Reservation reservation, PersonalNotice.Kind kind, NoticeId id) {
-        boolean isEndedByDeadline = switch (kind) {
-            case NO_SHOW, STAYED_AWAY, NOT_CONFIRMED, NOT_APPROVED -> true;
+        // A deadline has no reason, and that of a guest's block or erasure is not for the host.
+        boolean hasNoReason = switch (kind) {
+            case NO_SHOW, STAYED_AWAY, NOT_CONFIRMED, NOT_APPROVED, GUEST_DECLINED -> true;
             default -> false;
         };
         return new PersonalNotice(
@@ -287,7 +289,7 @@ public final class PersonalNotices {
                 Optional.of(reservation.seat()),
                 Optional.empty(),
                 Optional.empty(),
-                isEndedByDeadline ? "" : entry.actor().reason(),
+                hasNoReason ? "" : entry.actor().reason(),
                 Optional.empty(),
                 Optional.empty());
     }

@@ -30,9 +30,12 @@ public final class ImportedBlocks {
                 : row.change().withBlocked(Optional.of(!causesAfter(user, row).isEmpty()));
     }
 
-    /** Records why the row leaves the account blocked. */
+    /** Records why the row leaves the account blocked, also for the time after a block by staff has ended. */
     static User withCauses(LibraryState state, User before, LibraryCommand.UserRow row, User after) {
-        if (!state.has(Behaviour.IMPORTED_BLOCKS) || before.details().isBlockedByStaff()) {
+        // An export says yes for a block with an end too, which must not make it permanent.
+        boolean outlastsBlock = before.details().access().block().until().isPresent()
+                && !row.change().blocked().orElse(false);
+        if (!state.has(Behaviour.IMPORTED_BLOCKS) || before.details().isBlockedByStaff() && !outlastsBlock) {
             return after;
         }
         return after.with(after.details().with(after.details().access().withImportedBlocks(causesAfter(before, row))));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Block;
+import dlsms.core.model.BlockCause;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.command.LibraryCommand;
@@ -18,8 +19,12 @@ import dlsms.core.rules.Library;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reason and the end of a block, and what it does to reservations. */
 class BlockTermsTest {
@@ -65,6 +70,37 @@ class BlockTermsTest {
 
         assertThat(ann().access().block()).isEqualTo(new Block("Noise", Optional.empty()));
         assertThat(campus.library.state.nextDeadline()).isEmpty();
+    }
+
+    @Test
+    void reasonOfAGuestsBlockIsNotForTheHost() {
+        List<PersonalNotice> notices = new ArrayList<>();
+        campus.ann.confirms(accepted(campus.ben.reserves(Campus.ROOM, campus.from("14:00", "15:00"), campus.ann)));
+        campus.library.setEntryListener(entry -> notices.addAll(PersonalNotices.forMessages(entry)));
+
+        changeAnn(block(Optional.empty(), false), "Noise");
+
+        assertThat(notices)
+                .filteredOn(notice -> notice.user().equals(campus.ben.id()))
+                .isNotEmpty()
+                .allMatch(notice -> notice.reason().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void studentWhoHasLeftStaysBlockedAfterTheEnd(boolean isImportedFirst) {
+        String id = campus.library.state.user(campus.ann.id()).orElseThrow().studentId();
+        var row = new LibraryCommand.UserRow(id, UserChange.NONE, "", new TreeMap<>(Map.of(BlockCause.STATUS, true)));
+        List<Runnable> steps = List.of(
+                () -> campus.library.does(new LibraryCommand.ImportUsers(List.of(row), 0)),
+                () -> changeAnn(block(Optional.of(campus.at("12:00")), false), "Noise"));
+        (isImportedFirst ? steps : steps.reversed()).forEach(Runnable::run);
+
+        campus.ticksUntil("12:00");
+
+        assertThat(ann().isBlocked()).isTrue();
+        assertThat(ann().access().block()).isEqualTo(Block.NONE);
+        assertThat(ann().access().importedBlocks()).containsExactly(BlockCause.STATUS);
     }
 
     @Test
