@@ -42,6 +42,22 @@ class DeskFormsTest {
     }
 
     @Test
+    void scanDuringTheLookupOfAnotherIsNotLost() {
+        JsonCalls.account(node, "Boris", "{'name':'Boris Vane','card':'7300415'}");
+        JsonCalls.account(node, "Nora", "{'name':'Nora Quill','card':'7300416'}");
+        open("hours");
+        browser.find(".day");
+        browser.ask("const send = fetch, gate = new Promise((open) => (window.openGate = open));"
+                + " window.fetch = (...request) => gate.then(() => send(...request))");
+
+        browser.scan("7300415");
+        browser.scan("7300416");
+        browser.ask("openGate()");
+
+        browser.await("dialog h2", "Nora Quill");
+    }
+
+    @Test
     void scanNeitherFillsNorSendsAForm() {
         JsonCalls kai = JsonCalls.account(node, "Kai", "{'name':'Kai Brandt','card':'7300413'}");
         openBookingForm();

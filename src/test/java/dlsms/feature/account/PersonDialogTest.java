@@ -60,6 +60,15 @@ class PersonDialogTest {
         browser.await("dialog .block-notice", "The block ends on");
         checkLayout("blocked");
 
+        browser.pressText("Edit");
+        browser.fill("dialog [name=block_reason]", "Shared her card");
+        checkLayout("block-reason");
+        browser.pressText("Save");
+        browser.awaitNo("dialog");
+        JsonObject corrected = staff.get("/v1/users/1");
+        assertThat(corrected.get("block_reason").getAsString()).isEqualTo("Shared her card");
+        assertThat(corrected.get("blocked_until_time")).isEqualTo(alice.get("blocked_until_time"));
+
         node.testNode.clock.advance(Duration.ofDays(10));
         Awaitility.await()
                 .until(() ->

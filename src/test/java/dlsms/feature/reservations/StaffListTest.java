@@ -56,6 +56,22 @@ class StaffListTest {
         doEverydayTasks(30_000);
     }
 
+    @Test
+    void mistypedNameListsOnlyTodayAgain() {
+        openLibraries(10);
+        reserve("mira", 3, 20, 10);
+        reserve("P1", 2, 5, 10);
+        reserve("P2", 1, 0, 18);
+        Librarian.signIn(node, browser);
+        browser.pressText("List");
+        choosePerson("Novak", 1);
+
+        browser.fill("[name=person]", "Nowak");
+
+        browser.awaitThat("return document.querySelector('[name=until]').value !== ''");
+        awaitRows(1);
+    }
+
     private void doEverydayTasks(int people) {
         openLibraries(people);
         List<Integer> missed = IntStream.range(0, 4)

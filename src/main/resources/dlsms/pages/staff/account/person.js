@@ -247,10 +247,10 @@ function openEditDialog(user, hasReservations, keysWarning) {
             ...changedValues(user, { name, student_id: id, card, email, language }),
             ...(values.group === formatGroups(user.groups) ? {} : groups.length ? { groups } : { group: '' }),
             ...(isOwn || JSON.stringify(roles.changes(values)) === shownRoles ? {} : roles.changes(values)),
+            reason: values.reason,
             ...block.changes(values),
             forgive_no_shows: Boolean(values.forgive),
             unlink: Boolean(values.unlink) || undefined,
-            reason: values.reason,
           };
           /** @type {User} */
           const changedUser = await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });

@@ -48,7 +48,7 @@ function onKeyDown(event) {
   event.stopImmediatePropagation();
   earlierValues.forEach(([field, value]) => field.value !== value && setValue(field, value));
   target.blur(); // some scanners send a second Enter
-  attempt(() => openScannedPerson(text));
+  attempt(() => openScannedPerson(text), '', text);
 }
 
 /** @param {string} text */

@@ -76,6 +76,7 @@ function blockNotice({ block_reason: reason, blocked_until_time: until, block_co
 export function blockFields(user, hasReservations) {
   const wasBlocked = Boolean(user.blocked);
   const oldEnd = user.blocked_until_time ? isoDate(parseTime(user.blocked_until_time)) : '';
+  const oldReason = user.block_reason ?? '';
   const endOptions = { type: 'date', least: isoDate(new Date(+libraryNow() + dayMillis)), most: '9999-12-31' };
   let isBlocked = wasBlocked;
   const toggle = () => {
@@ -89,6 +90,11 @@ export function blockFields(user, hasReservations) {
   return {
     view: () => html`
       ${checkbox(say('staff.block'), 'blocked', isBlocked, toggle)}
+      ${
+        isBlocked && wasBlocked
+          ? field(say('staff.block-reason-label'), 'block_reason', oldReason, { isNeeded: Boolean(oldReason) })
+          : nothing
+      }
       ${isBlocked ? field(say('staff.block-end'), 'block_end', oldEnd, endOptions) : nothing}
       ${
         isBlocked && !wasBlocked && hasReservations()
@@ -100,15 +106,17 @@ export function blockFields(user, hasReservations) {
      * Returns only what staff have changed, so that a colleague's block isn't undone.
      * @param {Record<string, string>} values
      */
-    changes({ block_end: end = '', reservations }) {
+    changes({ block_end: end = '', block_reason: reason = '', reservations }) {
       if (!isBlocked) {
         return wasBlocked ? { blocked: false } : {};
       }
-      return wasBlocked && end === oldEnd
+      const newEnd = end ? toInstant(end, '00:00').toISOString() : undefined;
+      return wasBlocked && end === oldEnd && reason === oldReason
         ? {}
         : {
             blocked: true,
-            blocked_until_time: end ? toInstant(end, '00:00').toISOString() : undefined,
+            ...(wasBlocked && { reason }),
+            blocked_until_time: end === oldEnd ? user.blocked_until_time : newEnd,
             cancel_reservations: reservations === 'cancel' || undefined,
           };
     },

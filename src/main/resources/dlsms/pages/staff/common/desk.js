@@ -181,17 +181,17 @@ export async function loadOptional(work) {
 }
 
 /** The current action, and the button that was pressed for it. */
-let currentAction = { done: Promise.resolve(), pressed: /** @type {Element | null} */ (null) };
+let currentAction = { done: Promise.resolve(), pressed: /** @type {unknown} */ (null) };
 
 /**
  * Runs an action and shows any refusal. Only one action runs at a time: a second press of the same button is ignored,
  * and a press of another button is queued.
  * @param {() => Promise<void>} work
  * @param {string} [confirmation] the confirmation message
+ * @param {unknown} [pressed] what caused the action, if it isn't the focused button
  */
-export async function attempt(work, confirmation = '') {
-  const pressedButton = document.activeElement;
-  if (desk.isBusy && pressedButton === currentAction.pressed) {
+export async function attempt(work, confirmation = '', pressed = document.activeElement) {
+  if (desk.isBusy && pressed === currentAction.pressed) {
     return;
   }
   while (desk.isBusy) {
@@ -203,7 +203,7 @@ export async function attempt(work, confirmation = '') {
     done: new Promise((resolve) => {
       finish = () => resolve(undefined);
     }),
-    pressed: pressedButton,
+    pressed,
   };
   feedback.clearProblem();
   if (feedback.statusMessage) {

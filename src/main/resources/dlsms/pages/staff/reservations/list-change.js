@@ -125,14 +125,14 @@ class ListChange {
   effects({ previews }) {
     const lines = previews.map((entry, at) => ({ entry, row: this.rows[at] }));
     const allowed = lines.filter(({ entry }) => entry.allowed);
-    const moved = this.kind === 'move' ? allowed : [];
+    const named = this.kind === 'move' || !this.isOnePerson ? allowed : [];
     const refused = lines.filter(({ entry }) => !entry.allowed);
     /** @param {string} title @param {typeof lines} listed */
     const group = (title, listed) => html`<p><b>${title}</b></p>
       ${listed.length ? html`<ul>${listed.map(({ entry, row }) => this.line(entry, row))}</ul>` : nothing}`;
     return html`
       ${refused.length ? group(sayCount('list.stay', refused.length), refused) : nothing}
-      ${allowed.length ? group(sayCount(`list.can-${this.kind}`, allowed.length), moved) : nothing}`;
+      ${allowed.length ? group(sayCount(`list.can-${this.kind}`, allowed.length), named) : nothing}`;
   }
 
   /** @param {Entry} entry @param {Row} row */
@@ -145,9 +145,9 @@ class ListChange {
       ];
       const outcome = after
         ? say('list.moves-to', { seat: [seatText(after), ...(places ?? [])].filter(Boolean).join(' · ') })
-        : refusalText({ ...refusal, detail: refusal?.text });
+        : refusal && refusalText({ ...refusal, detail: refusal.text });
       const rules = [...new Set(overridden.map((each) => refusalLabel(each.reason)))].join(', ');
-      return html`<li>${subject.filter(Boolean).join(' · ')}: ${outcome}
+      return html`<li>${subject.filter(Boolean).join(' · ')}${outcome ? `: ${outcome}` : ''}
         ${rules ? html`<span class="overrides">${say('staff.overrides', { rules })}</span>` : nothing}</li>`;
     });
   }

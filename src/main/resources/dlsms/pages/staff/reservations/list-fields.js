@@ -23,8 +23,12 @@ const search = {
   timer: undefined,
 };
 
+/** @type {Pick<Filter, 'until' | 'area'> | undefined} what choosing a person has widened */
+let narrowFilter;
+
 /** @param {Partial<Filter>} values */
 function change(values) {
+  narrowFilter = undefined;
   changeFilter(values);
   show();
 }
@@ -114,7 +118,8 @@ function onInput(event) {
   endSearch();
   search.text = text;
   if (text.trim().length < 2) {
-    change({ person: undefined });
+    choosePerson(undefined);
+    show();
     return;
   }
   const find = async () => {
@@ -154,7 +159,8 @@ function chooseMatch(user) {
 }
 
 /**
- * A list that is still about today widens to all that the person has reserved from today on.
+ * A list that is still about today widens to all that the person has reserved from today on. Without the person
+ * it narrows again, or a mistyped name would list everybody's reservations.
  * @param {User | undefined} user
  */
 function choosePerson(user) {
@@ -163,8 +169,12 @@ function choosePerson(user) {
   }
   const today = isoDate(libraryNow());
   const widens = user && filter.from === today && filter.until === today;
+  if (user && !filter.person) {
+    narrowFilter = widens ? { until: filter.until, area: filter.area } : undefined;
+  }
   changeFilter({
     person: user && { id: user.id ?? 0, name: user.name ?? '' },
     ...(widens && { until: '', area: chosenArea() || allLibraries }),
+    ...(!user && filter.person && narrowFilter),
   });
 }
