@@ -45,15 +45,25 @@ class PastReportsUpgradeIT {
 
             FixtureCache.copyData(old.data(), upgraded.data());
             upgraded.start(Level.NEWEST.number());
-            assertThat(reports(upgraded)).isEqualTo(reports);
+            List<JsonObject> upgradedReports = reports(upgraded);
+            assertThat(upgradedReports)
+                    .map(PastReportsUpgradeIT::withoutMinutesOfGroups)
+                    .isEqualTo(reports);
 
             setHours(upgraded, "America/New_York", "10:00", "14:00");
             upgraded.call("POST /v1/branches/Main/seats", "{'area':'Attic','label':'C1'}");
             upgraded.call("PATCH /v1/seats/1", "{'retired':true}");
             upgraded.call("PATCH /v1/seats/2", "{'area':'Annexe'}");
             upgraded.call("PATCH /v1/seats/3", "{'closed':false}");
-            assertThat(reports(upgraded)).isEqualTo(reports);
+            assertThat(reports(upgraded)).isEqualTo(upgradedReports);
         }
+    }
+
+    /** The previous release doesn't have this field. */
+    private static JsonObject withoutMinutesOfGroups(JsonObject report) {
+        JsonObject copy = report.deepCopy();
+        copy.getAsJsonArray("groups").forEach(group -> group.getAsJsonObject().remove("used_minutes"));
+        return copy;
     }
 
     /** Adds what the releases count differently: a closed seat, a closure, and use outside the opening hours. */
