@@ -82,6 +82,8 @@ final class PageBundles {
                     "REASON_NEEDED",
                     "REQUEST_ENTITY_TOO_LARGE",
                     "NOT_OVER",
+                    "NOT_A_NO_SHOW",
+                    "NO_SIMILAR_SEAT",
                     "CARD_TAKEN",
                     "CLOSING_HITS_",
                     "SETTINGS_CHANGED",

@@ -5,7 +5,7 @@ export { loansPage } from './loans/loans.js';
 export { emailPrompt, emailSettings } from './messages/email-address.js';
 export { myDataView } from './privacy/my-data.js';
 export { calendar } from './seats/calendar.js';
-export { preferenceList } from './seats/preference-list.js';
+export { drawPage } from './seats/draw-entry.js';
 export { seriesSheet } from './seats/series.js';
 
 const pageStyles = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel=stylesheet]'));

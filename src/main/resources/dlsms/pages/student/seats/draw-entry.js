@@ -12,18 +12,17 @@ import { entryCardFor } from '../reservations/draw-entries.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
-import { onDemand } from '../state/on-demand.js';
-import { branchPath } from '../state/overview.js';
 import * as place from '../state/place.js';
-import { createReader } from '../state/reads.js';
 import { refusalSlot } from '../state/refusal.js';
 import { show } from '../state/render.js';
+import { drawOf } from '../state/requested-draw.js';
 import { rulesAtRequestedStart, openingDay, drawEntryOn } from '../state/requested-period.js';
 import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
 import * as session from '../state/session.js';
 import { timePicker } from './dock.js';
 import { editPreference, seatsMatching, suggestedPreferences } from './draw-preferences.js';
+import { preferenceList } from './preference-list.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {import('./draw-preferences.js').Preference} Preference */
@@ -35,25 +34,6 @@ const mondayToFriday = [1, 2, 3, 4, 5];
  * @type {{key?: string, preferences?: Preference[], weekdays?: number[]}}
  */
 let draft = {};
-
-const readDraw = createReader(
-  (path) =>
-    /** @type {Promise<import('dlsms/api').components['schemas']['DailyDraw']>} */ (ask(path, { isLocal: true })),
-);
-
-/** Loads the requested day's draw. It is reloaded together with the overview. @param {Wish} wish */
-const drawOf = ({ from }) =>
-  readDraw({
-    subject: `${branchPath(place.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(place.area)}`,
-    version: mine.overview,
-  });
-
-/**
- * Whether the server reports that the day has no draw or that the draw is over. This can happen even if the booking
- * rules of the user's group specify a draw.
- * @param {Wish} wish
- */
-export const isDrawClosed = (wish) => ['NONE', 'DONE'].includes(drawOf(wish).value?.state ?? '');
 
 /** @param {Date} from @param {Date} drawTime */
 function title(from, drawTime) {
@@ -123,7 +103,7 @@ export function drawPage(wish, area, drawTime) {
           )}</h2>
             <p>${say('daily.no-hurry')} ${mine.overview?.draw_losses ? say('daily.priority') : nothing}</p></section>`
         }
-        ${onDemand((views) => views.preferenceList(preferences, (next) => change({ preferences: next })))}
+        ${preferenceList(preferences, (next) => change({ preferences: next }))}
         <label class="card tick"><input type="checkbox" name="weekdays" .checked=${weekdays.length > 0}
             @change=${() => change({ weekdays: weekdays.length ? [] : mondayToFriday })}>
           <span>${say('daily.weekdays')}

@@ -23,7 +23,9 @@ import { asksForPeople } from '../reservations/party.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { areaOf } from '../state/names.js';
+import { onDemand } from '../state/on-demand.js';
 import * as place from '../state/place.js';
+import { isDrawClosed } from '../state/requested-draw.js';
 import { show } from '../state/render.js';
 import {
   requestedDayDrawTime,
@@ -40,7 +42,6 @@ import { withLaterFreeTime } from './busy-seats.js';
 import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
 import { requestedDayNotes } from './day-notes.js';
 import { dock } from './dock.js';
-import { drawPage, isDrawClosed } from './draw-entry.js';
 import { seatsHeader } from './header.js';
 import { reachedLimit } from './limits.js';
 import { seatList } from './list.js';
@@ -219,7 +220,14 @@ export function seatsTab() {
   const hasOpenDraw = drawTime && !requestedDayNotes().refusal && !isDrawClosed(wish);
   return html`
     ${seatsHeader(wish, kindOf(seats), !hasOpenDraw)}
-    ${hasOpenDraw ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, place.live.mayBeStale())}`;
+    ${
+      hasOpenDraw
+        ? onDemand(
+            (views) => views.drawPage(wish, seats, drawTime),
+            (status) => html`<main>${status}</main>`,
+          )
+        : seatsPage(wish, seats, place.live.mayBeStale())
+    }`;
 }
 
 /**

@@ -6,14 +6,15 @@ import { loading } from '../../shared/ui/view-state.js';
 import { show } from './render.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
-/** @typedef {{branch: string, area: string, features: string[], seat_id?: number}} Preference */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
+/** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 
 /**
  * @typedef {object} Views
  * @property {(picker: {date: string, choose: (date: string) => void, close: () => void}, times: unknown) => unknown}
  *     calendar
  * @property {(series: import('./selection.js').Series, close: () => void) => unknown} seriesSheet
- * @property {(preferences: Preference[], save: (next: Preference[]) => void) => unknown} preferenceList
+ * @property {(wish: Wish, area: Shown[], drawTime: Date) => unknown} drawPage
  * @property {() => unknown} loansPage
  * @property {(settings: MessageSettings) => unknown} emailPrompt
  * @property {(settings: MessageSettings) => unknown} emailSettings
