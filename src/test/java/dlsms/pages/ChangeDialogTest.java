@@ -72,6 +72,7 @@ class ChangeDialogTest {
         browser.fill("#find", "Una Reyes" + Keys.ENTER);
 
         browser.await("dialog .seats-of b", "J7");
+        browser.await("dialog .seats-of", "Law Library");
     }
 
     @Test
@@ -161,6 +162,12 @@ class ChangeDialogTest {
 
         browser.awaitNo("dialog");
         browser.awaitThat("return document.querySelectorAll('#content tbody tr').length === 12");
+
+        browser.press(".list-rows tbody tr:first-child input");
+        browser.pressText("Move…");
+        browser.set("dialog [name=target]", "named");
+        Librarian.chooseSeat(browser, "J7");
+        browser.await(".list-preview", "J7");
     }
 
     @Test

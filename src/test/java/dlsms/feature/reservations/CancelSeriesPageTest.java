@@ -53,6 +53,7 @@ class CancelSeriesPageTest {
 
         browser.awaitNo(".mine");
         assertThat(alice.reservations()).isEmpty();
+        browser.await(".undo", "7 reservations cancelled");
         browser.ask("window.fetch = window.connectedFetch");
         browser.press(".undo .again");
         browser.find(".mine");

@@ -8,7 +8,16 @@ import { languageName, languages, say } from '../../shared/base/words.js';
 import { formatGroups, parseGroups } from '../../shared/domain/groups.js';
 import { copyableText } from '../../shared/ui/copy.js';
 import { checkbox, field, form, formValues, reasonField, select } from '../common/components.js';
-import { attempt, dismissDialog, desk, loadOptional, refreshInBackground, may, showDialog } from '../common/desk.js';
+import {
+  anyPlaceName,
+  attempt,
+  dismissDialog,
+  desk,
+  loadOptional,
+  refreshInBackground,
+  may,
+  showDialog,
+} from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { changedValues } from '../common/guarded-save.js';
 import { loading, reloadPageData } from '../common/view-state.js';
@@ -70,6 +79,7 @@ export function openPerson(user, matchDescription) {
               (each) => html`<li>
         <b id="seat-${each.id}"><span class="unseen">${reservedSeatKind(each)} </span>${reservedSeatName(each)}</b>
         <span class="grow" id="when-${each.id}">${periodText(each)} <br><small>${statusText(each)}
+          ${each.branch === desk.branch ? '' : `· ${anyPlaceName({ branch: each.branch })}`}
           ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}
         ${roomAnswer(each)}</small></span>
         ${

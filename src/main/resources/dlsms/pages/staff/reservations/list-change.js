@@ -8,22 +8,14 @@ import { formatDayAndTime, inZone, parseTime } from '../../shared/base/times.js'
 import { say, sayCount } from '../../shared/base/words.js';
 import { Read, whenLoaded } from '../../shared/ui/view-state.js';
 import { form, inputValue, reasonField, select } from '../common/components.js';
-import {
-  anyPlaceName,
-  branchName,
-  branchSeats,
-  desk,
-  dismissDialog,
-  loadOptional,
-  show,
-  showDialog,
-} from '../common/desk.js';
+import { anyPlaceName, desk, dismissDialog, loadOptional, show, showDialog } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { recipientText, recipientsText } from '../common/recipients.js';
 import { refusalLabel } from '../common/refusal-labels.js';
 import { seatChoice, SeatPicker } from '../common/seat-picker.js';
 import { seatText } from './list-columns.js';
 import { reloadList } from './list-data.js';
+import { deskLibrary, loadLibrary } from './reservation-change.js';
 import { userName } from './reservation.js';
 
 /** @typedef {'cancel' | 'move' | 'withdraw'} Kind */
@@ -47,6 +39,15 @@ class ListChange {
     this.picker = undefined;
     /** @type {{key: string, read: Read<Preview>} | undefined} */
     this.latest = undefined;
+    /** The library in which staff can name a seat: that of the rows, if they have only one. */
+    this.branch = rows.every((each) => each.branch === rows[0].branch) ? rows[0].branch : desk.branch;
+    this.library = new Read(
+      () => (this.branch === desk.branch ? Promise.resolve(deskLibrary()) : loadLibrary(this.branch)),
+      {
+        run: loadOptional,
+        isShown: () => desk.dialog === this.view,
+      },
+    );
     this.view = () => this.render();
   }
 
@@ -110,15 +111,19 @@ class ListChange {
         id: 'similar',
         text: say(this.rows.every((each) => each.group_room) ? 'list.similar-room' : 'list.similar-seat'),
       },
-      { id: 'named', text: say('list.named-seat', { library: branchName() }) },
+      { id: 'named', text: say('list.named-seat', { library: anyPlaceName({ branch: this.branch }) }) },
     ];
     const choose = (/** @type {Event} */ event) => {
       this.picker = inputValue(event) === 'named' ? new SeatPicker() : undefined;
+      if (this.picker) {
+        this.library.start();
+      }
       show();
     };
-    const seats = this.picker ? branchSeats().map((seat) => seatChoice(seat)) : [];
+    const { picker } = this;
+    const seatChoices = () => (this.library.value?.seats() ?? []).map((seat) => seatChoice(seat));
     return html`<div class="pair">${select(say('list.move-to'), 'target', choices, 'similar', choose)}
-      ${this.picker?.render(say('staff.seat'), seats) ?? nothing}</div>`;
+      ${picker ? whenLoaded(this.library, () => picker.render(say('staff.seat'), seatChoices())) : nothing}</div>`;
   }
 
   /** @param {Preview} preview */

@@ -450,7 +450,10 @@ async function warnIfStillReserved(batch) {
 /** @param {Reservation[]} freed */
 function offerToUndoRelease(freed) {
   const remaining = [...freed];
-  feedback.offerUndo({ text: say('undo.given-back', groupTextValues(freed)), freed, act: () => undoAll(remaining) });
+  const text = freed.every((each) => each.start_time === freed[0].start_time)
+    ? say('undo.given-back', groupTextValues(freed))
+    : say('undo.cancelled', { count: freed.length });
+  feedback.offerUndo({ text, freed, act: () => undoAll(remaining) });
 }
 
 /**
