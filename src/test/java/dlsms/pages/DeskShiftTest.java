@@ -237,7 +237,8 @@ class DeskShiftTest {
                 "{'user':'8','seat_id':7,'desired_time':'%s','desired_end_time':'%s'}".formatted(start, end));
         signIn("MANAGER");
         browser.press("[data-seat='6'] .block");
-        browser.await("dialog option[value='7']", "taken at this time");
+        browser.fill("dialog .seat-picker [role=combobox]", "7");
+        browser.await("dialog #seat-picker-7", "taken at this time");
         browser.press("dialog header button");
 
         browser.press("nav a[href='#waiting']");
