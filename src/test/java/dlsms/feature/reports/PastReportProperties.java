@@ -35,6 +35,7 @@ class PastReportProperties {
 
     private Random random;
     private boolean hasDeletedNames;
+    private boolean hasRetentionPeriod;
     private ReportedLibrary lane;
     private List<Integer> seats;
     private List<String> reservations;
@@ -64,6 +65,7 @@ class PastReportProperties {
     private void open(WebNode node, long seed) {
         random = new Random(seed);
         hasDeletedNames = false;
+        hasRetentionPeriod = false;
         lane = new ReportedLibrary(node);
         seats = new ArrayList<>();
         reservations = new ArrayList<>();
@@ -86,8 +88,7 @@ class PastReportProperties {
 
     /** A day has ended when its midnight has passed, and the reservations that began on it are over. */
     private void noteEndedDays() {
-        reservations.removeIf(path ->
-                !List.of("CONFIRMED", "CHECKED_IN").contains(text(lane.staff().get(path), "status")));
+        reservations.removeIf(this::isOver);
         boolean isSettled = reservations.stream()
                 .allMatch(path -> Instant.parse(text(lane.staff().get(path), "start_time"))
                         .isAfter(lane.now()));
@@ -97,14 +98,39 @@ class PastReportProperties {
         }
     }
 
+    /** One step can last long enough for a reservation to end, and to be deleted after its retention period. */
+    private boolean isOver(String reservation) {
+        if (hasRetentionPeriod && lane.staff().send("GET " + reservation, "").statusCode() == 404) {
+            return true;
+        }
+        return !List.of("CONFIRMED", "CHECKED_IN").contains(text(lane.staff().get(reservation), "status"));
+    }
+
     private static void assertNoRateExceeds100Percent(JsonElement element) {
         if (element.isJsonArray()) {
             element.getAsJsonArray().forEach(PastReportProperties::assertNoRateExceeds100Percent);
         } else if (element instanceof JsonObject figures) {
             assertAtMost(figures, "used_minutes", "past_open_minutes");
             assertAtMost(figures, "reserved_minutes", "open_minutes");
-            figures.asMap().values().forEach(PastReportProperties::assertNoRateExceeds100Percent);
+            figures.asMap().forEach((name, part) -> {
+                if (name.equals("groups")) {
+                    assertGroupsShareTheUse(figures);
+                } else {
+                    assertNoRateExceeds100Percent(part);
+                }
+            });
         }
+    }
+
+    /** A group has no opening hours, so its use is a share of the whole use. */
+    private static void assertGroupsShareTheUse(JsonObject report) {
+        assertThat(report.getAsJsonArray("groups").asList().stream()
+                        .mapToLong(group ->
+                                group.getAsJsonObject().get("used_minutes").getAsLong())
+                        .sum())
+                .as("the groups' use in %s", report)
+                .isLessThanOrEqualTo(
+                        report.getAsJsonObject("summary").get("used_minutes").getAsLong());
     }
 
     private static void assertAtMost(JsonObject figures, String part, String whole) {
@@ -201,6 +227,7 @@ class PastReportProperties {
     private String changeSomethingElse() {
         int kind = random.nextInt(7);
         hasDeletedNames |= kind <= 2;
+        hasRetentionPeriod |= kind == 1;
         return switch (kind) {
             case 5, 6 -> call("PATCH /v1/users/" + (1 + random.nextInt(10)), "'group':'g%d'", random.nextInt(2));
             case 0 -> call("PATCH /v1/settings", "'keep_names_days':%d", 1 + random.nextInt(5));
