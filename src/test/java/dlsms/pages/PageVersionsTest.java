@@ -27,15 +27,22 @@ class PageVersionsTest {
         browser.awaitThat("return caches.match('/').then(Boolean)");
     }
 
+    /** Waits also for the views that are loaded on demand, whose style sheet comes last. */
+    private void openAccount() {
+        browser.press(".to-me");
+        browser.find(".second-factor");
+        browser.awaitThat("return Boolean(document.querySelector('link[href$=\"extras.css\"]')?.sheet)");
+    }
+
     @Test
     void returningStudentRequestsOnlyThePageTheOverviewAndTheStream() {
         visitAndStore();
+        openAccount();
         List<String> requests = alice.node.recordRequests();
 
         alice.open("/");
         browser.find(".sheet .main");
-        browser.press(".to-me");
-        browser.find(".second-factor");
+        openAccount();
 
         assertThat(requests).filteredOn(path -> !path.startsWith("/v1/")).containsExactly("/");
     }
