@@ -35,7 +35,6 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.statistics.Statistics;
 
 /**
  * Checks that a list of changes is applied as previewed or not at all, while others write, the request is repeated, and
@@ -44,7 +43,7 @@ import net.jqwik.api.statistics.Statistics;
 class ReplicatedChangeListProperties {
 
     private static final int SEATS = 5;
-    private static final int ROUNDS = 5;
+    private static final int RANDOM_ROUNDS = 4;
     private static final int CHANGES_MAX = 5;
     private static final int RETRIES_MAX = 100;
     private static final long RETRY_DELAY_MICROS = 20_000;
@@ -62,13 +61,18 @@ class ReplicatedChangeListProperties {
     void listIsAppliedAsPreviewedOrNotAtAll(@ForAll("seeds") long seed) {
         var run = new Run(seed);
         run.setUp();
-        for (int round = 0; round < ROUNDS; round++) {
-            run.playRound();
+        assertThat(run.playRound(Interference.NONE)).isNotInstanceOf(Outcome.Rejected.class);
+        assertThat(run.playRound(Interference.CANCELS_LISTED)).isEqualTo(Refusal.PREVIEW_OUTDATED.rejected());
+        for (int round = 0; round < RANDOM_ROUNDS; round++) {
+            run.playRound(Interference.RANDOM);
         }
-        Statistics.label("list").coverage(lists -> {
-            lists.check("applied").count(count -> count > 10);
-            lists.check("outdated").count(count -> count > 10);
-        });
+    }
+
+    /** What other writers do between the preview and the list. */
+    private enum Interference {
+        NONE,
+        CANCELS_LISTED,
+        RANDOM
     }
 
     /** What the preview and the desk show of a reservation. */
@@ -118,23 +122,34 @@ class ReplicatedChangeListProperties {
             }
         }
 
-        void playRound() {
+        /** Returns the outcome of the list. */
+        Outcome playRound(Interference interference) {
             while (model.size() < 2 * CHANGES_MAX) {
                 follow(finish(send(reserveAnywhere())).outcome());
             }
             cluster.awaitApplied(cluster.all());
             LibraryState state = anyNode().state();
             List<Reservation> open = state.reservationsOf(USER);
-            var changes = Changes.random(open, SEATS, CHANGES_MAX, dice);
-            ChangeListPreview preview = new LibraryRules(Policy.DEFAULT)
-                    .preview(
-                            state,
-                            Library.STAFF,
-                            cluster.world().invariants().timing().now(),
-                            new ChangeReservations(changes));
+            List<ChangeReservations.Change> changes;
+            ChangeListPreview preview;
+            do {
+                changes = Changes.random(open, SEATS, CHANGES_MAX, dice);
+                preview = new LibraryRules(Policy.DEFAULT)
+                        .preview(
+                                state,
+                                Library.STAFF,
+                                cluster.world().invariants().timing().now(),
+                                new ChangeReservations(changes));
+            } while (interference == Interference.CANCELS_LISTED
+                    && preview.allowed().isEmpty());
 
             List<Write> writes = new ArrayList<>();
-            for (int others = dice.nextInt(4); others > 0; others--) {
+            if (interference == Interference.CANCELS_LISTED) {
+                writes.add(send(new LibraryCommand.Cancel(
+                        preview.allowed().getFirst().before().id())));
+                finish(writes.getFirst());
+            }
+            for (int others = interference == Interference.RANDOM ? dice.nextInt(4) : 0; others > 0; others--) {
                 writes.add(send(
                         dice.nextBoolean()
                                 ? reserveAnywhere()
@@ -163,6 +178,7 @@ class ReplicatedChangeListProperties {
             for (SimulatedNode node : cluster.all()) {
                 assertThat(node.state().reservationsOf(USER)).map(Place::of).containsExactlyInAnyOrderElementsOf(model);
             }
+            return list.answer().outcome();
         }
 
         private void loseLeaderAndRetry(Write list) {
@@ -182,7 +198,6 @@ class ReplicatedChangeListProperties {
         }
 
         private void follow(ChangeListPreview preview, Outcome outcome) {
-            Statistics.label("list").collect(outcome instanceof Outcome.Rejected ? "outdated" : "applied");
             if (outcome instanceof Outcome.Rejected) {
                 assertThat(outcome).isEqualTo(Refusal.PREVIEW_OUTDATED.rejected());
                 return;
