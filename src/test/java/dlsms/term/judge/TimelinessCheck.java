@@ -5,7 +5,9 @@ import dlsms.core.model.DrawEntry;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
@@ -153,9 +155,8 @@ final class TimelinessCheck {
 
     private void checkStillPossible(Step step, Request request) {
         refusal(request)
-                .filter(why -> !NEW_ENTRIES_ONLY.contains(why)
-                        && !step.notifies(request.user())
-                        && !mayStillBeDrawn(request, why))
+                .filter(why ->
+                        !NEW_ENTRIES_ONLY.contains(why) && !step.notifies(request.user()) && !mayStillBeDrawn(request))
                 .ifPresent(why -> report(
                         step.command().getClass().getSimpleName() + " makes " + request.subject()
                                 + " impossible without a word",
@@ -164,7 +165,7 @@ final class TimelinessCheck {
     }
 
     /** A draw gives more than a new entry may ask for: a period that was cut, and the areas that are already drawn. */
-    private boolean mayStillBeDrawn(Request request, Refusal why) {
+    private boolean mayStillBeDrawn(Request request) {
         if (!(request.commands().getFirst() instanceof DrawCommand.EnterDraw enter)) {
             return false;
         }
@@ -180,7 +181,7 @@ final class TimelinessCheck {
                                 .dueTime(entry.area(), entry.day())
                                 .isAfter(observations.now()));
         return observations.excuses(Exemption.DRAW_DUE, isDrawnNow)
-                || observations.excuses(Exemption.CUT_BY_CLOSURE, wasCut && LENGTHS_AND_SLOTS.contains(why))
+                || observations.excuses(Exemption.CUT_BY_CLOSURE, wasCut && isRefusedForItsLength(criteria))
                 || criteria.preferences().stream()
                         .map(each -> new LibraryCommand.JoinWaitlist(
                                 request.user(),
@@ -190,6 +191,18 @@ final class TimelinessCheck {
                                 Optional.of(criteria.slot().end()),
                                 each.place().area()))
                         .anyMatch(join -> observations.dryRun(request.user(), join) instanceof Outcome.WaitlistJoined);
+    }
+
+    /** Tries each seat, because an entry for several areas gets the refusal of only one of them. */
+    private boolean isRefusedForItsLength(SeatCriteria criteria) {
+        return observations.state.seats().stream()
+                .filter(seat -> criteria.preferences().stream()
+                        .anyMatch(each -> each.seat()
+                                .map(seat.id()::equals)
+                                .orElseGet(() -> each.place().encloses(Scope.of(seat)))))
+                .map(seat -> new DrawCommand.EnterDraw(criteria.with(List.of(SeatPreference.of(seat.id()))), List.of()))
+                .anyMatch(enter -> observations.dryRun(criteria.user(), enter) instanceof Outcome.Rejected why
+                        && LENGTHS_AND_SLOTS.contains(why.refusal()));
     }
 
     private Optional<Refusal> refusal(Request request) {
