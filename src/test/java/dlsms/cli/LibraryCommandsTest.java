@@ -353,6 +353,17 @@ class LibraryCommandsTest {
     }
 
     @Test
+    void repeatedGroupOptionSetsAllGroupsInOrder() throws IOException {
+        Path password = Files.writeString(folder.resolve("password"), "password123");
+        json("staff", "add", "g0", "--password-file", password.toString());
+
+        assertThat(json("user", "change", "g0", "--group", "Law", "--group", "access")
+                        .toString())
+                .contains("[\"law\",\"access\"]");
+        assertThat(json("user", "change", "g0", "--group", "").toString()).doesNotContain("law", "access");
+    }
+
+    @Test
     void administratorOfOneBranchIsRefusedInsteadOfGettingAll() {
         assertThat(node.type("user", "key", "deputy2", "--staff-role", "administrator", "--staff-of", "Main Library")
                         .err())

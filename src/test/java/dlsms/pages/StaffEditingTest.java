@@ -383,10 +383,12 @@ class StaffEditingTest {
         browser.pressText("Add a person");
         browser.fill("dialog [name=name]", "Zoë \"Z\" <i>Zander</i>");
         browser.fill("dialog [name=student_id]", "0042");
+        browser.fill("dialog [name=group]", "bachelor, access");
         checkLayout("add-person");
         browser.pressText("Add");
         browser.await(".codes", "Zoë \"Z\" <i>Zander</i>");
         browser.pressText("Done");
+        browser.await("td", "bachelor; access");
         browser.pressText("Zoë \"Z\" <i>Zander</i>");
         browser.pressText("Edit");
         browser.press("dialog [name=blocked]");

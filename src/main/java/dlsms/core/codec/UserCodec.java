@@ -6,6 +6,7 @@ import dlsms.core.model.AccountSecurity;
 import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.EndedSessions;
+import dlsms.core.model.Groups;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.TermsOfUse;
 import dlsms.core.model.User;
@@ -80,6 +81,7 @@ public final class UserCodec {
                         .map(Enum::name)
                         .toList())
                 .setBlockReason(details.access().block().reason())
+                .setAddedGroups(details.access().addedGroups().text())
                 .setCalendarRenewals(details.access().calendarRenewals())
                 .setIdChanges(details.access().idChanges())
                 .setEmailChanges(details.access().emailChanges())
@@ -142,6 +144,7 @@ public final class UserCodec {
                         new Block(
                                 details.getBlockReason(),
                                 ValueCodec.optionalInstant(details.hasBlockedUntil(), details.getBlockedUntil())),
+                        new Groups(details.getAddedGroups()),
                         details.getCalendarRenewals(),
                         details.getIdChanges(),
                         details.getEmailChanges(),

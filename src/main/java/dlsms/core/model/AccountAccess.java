@@ -15,6 +15,7 @@ import java.util.function.Consumer;
  *     without this flag leaves the staff rights in force
  * @param importedBlocks why imports have blocked the account. Only staff can lift a block without such a cause
  * @param block the reason and end of a block by staff
+ * @param addedGroups the groups that staff have added, which imports and sign-ins don't remove
  * @param calendarRenewals a number that increases whenever the user's calendar gets a new URL
  * @param idChanges the number of times that the student ID was replaced; see {@link Guest#revision}
  * @param emailChanges the number of times that the email address was replaced or removed
@@ -28,6 +29,7 @@ public record AccountAccess(
         boolean rightsBlocked,
         List<BlockCause> importedBlocks,
         Block block,
+        Groups addedGroups,
         int calendarRenewals,
         int idChanges,
         int emailChanges,
@@ -41,6 +43,7 @@ public record AccountAccess(
             false,
             List.of(),
             Block.NONE,
+            Groups.NONE,
             0,
             0,
             0,
@@ -55,6 +58,7 @@ public record AccountAccess(
         assignment = Defaults.shared(assignment, Assignment.NONE);
         importedBlocks = List.copyOf(importedBlocks);
         block = Defaults.shared(block, Block.NONE);
+        addedGroups = Defaults.shared(addedGroups, Groups.NONE);
         endedSessions = Defaults.shared(endedSessions, EndedSessions.NONE);
     }
 
@@ -72,6 +76,10 @@ public record AccountAccess(
 
     public AccountAccess with(Block value) {
         return copyWith(copy -> copy.block = value);
+    }
+
+    public AccountAccess withAddedGroups(Groups value) {
+        return copyWith(copy -> copy.addedGroups = value);
     }
 
     /**
@@ -119,6 +127,7 @@ public record AccountAccess(
                 copy.rightsBlocked,
                 copy.importedBlocks,
                 copy.block,
+                copy.addedGroups,
                 copy.calendarRenewals,
                 copy.idChanges,
                 copy.emailChanges,
@@ -137,6 +146,7 @@ public record AccountAccess(
         boolean rightsBlocked = rightsBlocked();
         List<BlockCause> importedBlocks = importedBlocks();
         Block block = block();
+        Groups addedGroups = addedGroups();
         int calendarRenewals = calendarRenewals();
         int idChanges = idChanges();
         int emailChanges = emailChanges();
@@ -157,6 +167,7 @@ public record AccountAccess(
         }
         importedBlocks.forEach(cause -> hash.add("imported block").add(cause.name()));
         block.hashInto(hash);
+        addedGroups.names().forEach(name -> hash.add("added group").add(name));
         if (calendarRenewals > 0) {
             hash.add("calendar").add(calendarRenewals);
         }

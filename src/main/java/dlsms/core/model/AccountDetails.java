@@ -62,6 +62,21 @@ public record AccountDetails(
         return new Groups(profile.get(ProfileField.GROUP));
     }
 
+    /**
+     * Returns the user's groups after an import or a sign-in has reported some. A group that staff have added stays. If
+     * they have put it before the others, it stays there, because the order decides between rules.
+     */
+    public Groups groupsAfterReport(Groups reported) {
+        Groups added = access.addedGroups();
+        if (added.isEmpty()) {
+            return reported;
+        }
+        Groups leading =
+                Groups.of(groups().names().stream().takeWhile(added::contains).toList());
+        Groups front = leading.equals(groups()) ? Groups.NONE : leading;
+        return front.followedBy(reported).followedBy(added);
+    }
+
     /** Returns the library card number, or an empty string if it is unknown. */
     public String card() {
         return profile.get(ProfileField.CARD);
@@ -73,6 +88,11 @@ public record AccountDetails(
 
     public boolean isBlocked() {
         return has(AccountFlag.BLOCKED);
+    }
+
+    /** Returns when the user can reserve again. Empty if the block has no end, or if an import's block outlasts it. */
+    public Optional<Instant> blockEnd() {
+        return access.importedBlocks().isEmpty() ? access.block().until() : Optional.empty();
     }
 
     /** Returns whether the account has a block that no import can lift. */

@@ -72,6 +72,18 @@ public record Groups(String text) implements Comparable<Groups> {
         return of(Stream.concat(Stream.of(name), names().stream().skip(1)).toList());
     }
 
+    /** Returns the groups that match, in their order. */
+    public Groups filter(Predicate<String> isKept) {
+        return isEmpty() ? this : join(names().stream().filter(isKept).toList());
+    }
+
+    /** Returns these groups, followed by those of the others that are new. */
+    public Groups followedBy(Groups others) {
+        return join(Stream.concat(names().stream(), others.names().stream())
+                .distinct()
+                .toList());
+    }
+
     public boolean isEmpty() {
         return text.isEmpty();
     }
@@ -86,10 +98,7 @@ public record Groups(String text) implements Comparable<Groups> {
 
     /** Returns the first group, and those of the others that match. */
     public Groups firstAnd(Predicate<String> isKept) {
-        if (!hasSeveral()) {
-            return this;
-        }
-        return join(names().stream().filter(isKept.or(first()::equals)).toList());
+        return hasSeveral() ? filter(isKept.or(first()::equals)) : this;
     }
 
     @Override

@@ -309,6 +309,13 @@ public final class PersonalNotices {
                 if (wasBlocked != after.details().isBlocked()) {
                     yield Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED);
                 }
+                if (wasBlocked
+                        && !((User) changed.before().orElseThrow())
+                                .details()
+                                .blockEnd()
+                                .equals(after.details().blockEnd())) {
+                    yield Optional.of(PersonalNotice.Kind.BLOCKED);
+                }
                 yield liftsSuspension(entry, changed)
                         ? Optional.of(PersonalNotice.Kind.PAUSE_LIFTED)
                         : Optional.empty();
@@ -322,9 +329,11 @@ public final class PersonalNotices {
                 entry.stamp(),
                 Optional.empty(),
                 Optional.empty(),
-                noticeKind == PersonalNotice.Kind.ACCOUNT_ENDS
-                        ? after.lifecycle().expiresAt()
-                        : Optional.empty(),
+                switch (noticeKind) {
+                    case ACCOUNT_ENDS -> after.lifecycle().expiresAt();
+                    case BLOCKED -> after.details().blockEnd();
+                    default -> Optional.empty();
+                },
                 Optional.empty(),
                 entry.actor().reason(),
                 Optional.empty(),

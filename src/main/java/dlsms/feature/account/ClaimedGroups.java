@@ -61,6 +61,7 @@ final class ClaimedGroups {
     }
 
     static boolean areStored(Person person, User user) {
-        return of(person).stream().allMatch(user.details().groups()::equals);
+        return of(person).map(user.details()::groupsAfterReport).stream()
+                .allMatch(user.details().groups()::equals);
     }
 }

@@ -72,12 +72,16 @@ class GroupsOverHttpTest {
     }
 
     @Test
-    void importedStatusReplacesOnlyTheFirstGroup() {
-        imports("student_id,name,group\nD1,Anna Weber,\"doctoral; access\"\n");
+    void importsKeepTheGroupsThatStaffHaveAdded() {
+        imports("student_id,name,group\nD1,Anna Weber,\"doctoral; law\"\n");
+        staff.ok("PATCH /v1/users/student:D1", "{'groups':['doctoral','law','access']}");
+
+        JsonObject report = imports("student_id,name,group\nD1,Anna Weber,staff\n");
+        assertThat(groups("D1")).containsExactly("staff", "access");
+        assertThat(report.toString()).contains("stays in the groups that staff have added: access");
 
         imports("student_id,name,status\nD1,Anna Weber,Bachelor\n");
-
-        assertThat(staff.get("/v1/users/student:D1").get("groups")).hasToString("[\"bachelor\",\"access\"]");
+        assertThat(groups("D1")).containsExactly("bachelor", "access");
     }
 
     private JsonCalls signIn(String id) {
@@ -132,12 +136,12 @@ class GroupsOverHttpTest {
 
     @Test
     void namesWithPunctuationSurviveAnExportAndTheOldList() {
-        imports("student_id,name,group\nA,Ana,\"staff, academic\"\nB,Bo,\nC,Cy,law;access\n");
+        imports("student_id,name,group\nA,Ana,\"staff, academic\"\nB,Bo,law\nC,Cy,law;access\n");
         staff.ok("PATCH /v1/users/student:B", "{'group':'law; evening'}");
         imports("student_id,name,group\nB,Bo,Law; evening\n");
         String export = staff.send("GET /v1/users:export?format=CSV", "").body();
         List.of("A", "B", "C").forEach(id -> assertThat(groups(id)).hasSize(id.equals("C") ? 2 : 1));
-        List.of("A", "B", "C").forEach(id -> staff.ok("PATCH /v1/users/student:" + id, "{'groups':['x','y']}"));
+        imports("student_id,name,group\nA,Ana,x;y\nB,Bo,x;y\nC,Cy,x;y\n");
 
         assertThat(imports(export).getAsJsonArray("problems")).isEmpty();
 

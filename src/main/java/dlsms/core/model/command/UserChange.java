@@ -87,6 +87,10 @@ public record UserChange(
         return with(ProfileField.GROUP, groups.map(Groups::text));
     }
 
+    public Optional<Groups> groups() {
+        return Optional.ofNullable(texts.get(ProfileField.GROUP)).map(Groups::new);
+    }
+
     public UserChange with(BlockOptions options) {
         return new UserChange(name, role, texts, flags, forgive, assignment, studentId, unlink, options);
     }
@@ -104,8 +108,7 @@ public record UserChange(
         if (!blockOptions.equals(BlockOptions.NONE)) {
             return Behaviour.BLOCK_TERMS.level();
         }
-        boolean hasSeveralGroups = new Groups(texts.getOrDefault(ProfileField.GROUP, "")).hasSeveral();
-        return hasSeveralGroups ? Behaviour.SEVERAL_GROUPS.level() : Level.OLDEST;
+        return groups().filter(Groups::hasSeveral).isPresent() ? Behaviour.SEVERAL_GROUPS.level() : Level.OLDEST;
     }
 
     /** Returns a copy that also sets the field, if {@code text} is present. */

@@ -8,6 +8,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.rules.accounts.AddedGroups;
 import dlsms.core.rules.accounts.CredentialRules;
 import dlsms.core.rules.accounts.UserRules;
 import dlsms.core.rules.context.Decision;
@@ -56,13 +57,11 @@ public final class UserChangeRules {
             return Decision.of(Refusal.limitReached("duePerTickMax", cancelledMax));
         }
         // Unlinking ends all sessions, because the person who was linked by mistake may be signed in.
-        Decision changed = UserRules.updateUser(
-                context,
-                command.user(),
-                Cause.USER_CHANGED,
-                before -> change.unlink()
-                        ? context.signOutEverywhere(UserRules.applyChange(context, change, before))
-                        : UserRules.applyChange(context, change, before));
+        Decision changed = UserRules.updateUser(context, command.user(), Cause.USER_CHANGED, before -> {
+            User after =
+                    AddedGroups.afterChangeByStaff(context, before, UserRules.applyChange(context, change, before));
+            return change.unlink() ? context.signOutEverywhere(after) : after;
+        });
         List<LibraryEvent> events = new ArrayList<>(changed.events());
         changed.events().forEach(event -> events.addAll(expireOffersIfBlocked(context, event)));
         cancelled.forEach(open -> events.add(

@@ -48,7 +48,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -172,41 +171,18 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
 
     @Override
     public SheetFile.Table prepare(SheetFile.Table file, List<User> existing) {
-        SheetFile.Table withGroups = withFurtherGroupsKept(withWholeGroupsQuoted(file, existing), existing);
+        SheetFile.Table withGroups = withWholeGroupsQuoted(file, existing);
         return addNewGroupRemark(withIdsAsEmail(withGroups, existing), existing);
-    }
-
-    /** A status such as "Bachelor" names one group, so it replaces only a person's first. */
-    private static SheetFile.Table withFurtherGroupsKept(SheetFile.Table file, List<User> existing) {
-        Map<String, Groups> groupsById = groupsById(existing, Groups::hasSeveral);
-        if (groupsById.isEmpty()
-                || !file.columns().contains(STATUS.name())
-                || statusLines(file.lines(), true).findAny().isPresent()) {
-            return file;
-        }
-        return file.withDerivedColumn(GROUP, cells -> {
-            Groups own = groupsById.get(TypedText.comparisonKey(cells.getOrDefault(STUDENT_ID.name(), "")));
-            String group = cells.getOrDefault(GROUP.name(), "");
-            String status = cells.getOrDefault(STATUS.name(), "");
-            return own == null || !group.isEmpty() || status.isEmpty()
-                    ? group
-                    : GroupCells.format(own.withFirst(status));
-        });
-    }
-
-    private static Map<String, Groups> groupsById(List<User> users, Predicate<Groups> isIncluded) {
-        return users.stream()
-                .filter(user -> isIncluded.test(user.details().groups()))
-                .collect(Collectors.toMap(
-                        user -> TypedText.comparisonKey(user.studentId()),
-                        user -> user.details().groups(),
-                        (first, _) -> first));
     }
 
     /** A cell that repeats a person's only group isn't split, because older lists have semicolons in names. */
     private static SheetFile.Table withWholeGroupsQuoted(SheetFile.Table file, List<User> existing) {
-        Map<String, Groups> groupsById =
-                groupsById(existing, groups -> groups.first().contains(";"));
+        Map<String, Groups> groupsById = existing.stream()
+                .filter(user -> user.details().groups().first().contains(";"))
+                .collect(Collectors.toMap(
+                        user -> TypedText.comparisonKey(user.studentId()),
+                        user -> user.details().groups(),
+                        (first, _) -> first));
         if (groupsById.isEmpty()) {
             return file;
         }
@@ -344,6 +320,24 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
 
     @Override
     public Optional<String> findIgnoredChange(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
+        return findKeptBlock(user, rowOfUser).or(() -> findKeptGroups(user, rowOfUser));
+    }
+
+    private static Optional<String> findKeptGroups(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
+        Groups added = user.details().access().addedGroups();
+        return added.isEmpty()
+                ? Optional.empty()
+                : rowOfUser
+                        .get()
+                        .change()
+                        .groups()
+                        .map(listed -> added.filter(name -> !listed.contains(name)))
+                        .filter(kept -> !kept.isEmpty())
+                        .map(kept -> ImportReport.abbreviate(
+                                "stays in the groups that staff have added: " + GroupCells.format(kept)));
+    }
+
+    private Optional<String> findKeptBlock(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
         if (!liftsBlocks || !user.details().isBlockedByStaff()) {
             return Optional.empty();
         }

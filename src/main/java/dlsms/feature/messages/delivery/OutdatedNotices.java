@@ -84,7 +84,8 @@ final class OutdatedNotices {
             case DRAW_LOST -> isStillWaiting(notice);
             case DRAW_STOPPED -> drawEntries(notice).noneMatch(entry -> repeatsAgain(notice, entry));
             case ACCOUNT_ENDS -> user.lifecycle().expiresAt().equals(notice.until());
-            case BLOCKED -> user.details().isBlocked();
+            case BLOCKED ->
+                user.details().isBlocked() && user.details().blockEnd().equals(notice.until());
             case UNBLOCKED, PAUSE_LIFTED -> !user.details().isBlocked();
             case PAUSED, PAUSED_HERE ->
                 user.details().penalties().stream().anyMatch(each -> isSuspendedAsTold(notice, each));

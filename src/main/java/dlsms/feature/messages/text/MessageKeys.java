@@ -174,6 +174,7 @@ final class MessageKeys {
         String key = switch (notice.kind()) {
             case OFFER_OVER -> "advice-entry-ended";
             case NO_SHOW_WITHDRAWN -> "advice-not-restored";
+            case BLOCKED -> notice.until().isPresent() ? "advice-until" : "advice";
             case MOVED -> isRelocation(notice) ? "advice-relocated" : "advice";
             case CANCELLED -> stillCounts(notice) ? "advice-counted" : "advice";
             default -> "advice";

@@ -222,8 +222,9 @@ public record MessageText(Language language, String subject, String advice, Stri
         });
         notice.until().ifPresent(until -> {
             putIfNotBlank(values, "until", times.relativeTo(notice.time(), times.shownDeadline(until)));
-            boolean isSuspension =
-                    notice.kind() == PersonalNotice.Kind.PAUSED || notice.kind() == PersonalNotice.Kind.PAUSED_HERE;
+            boolean isSuspension = notice.kind() == PersonalNotice.Kind.PAUSED
+                    || notice.kind() == PersonalNotice.Kind.PAUSED_HERE
+                    || notice.kind() == PersonalNotice.Kind.BLOCKED;
             putIfNotBlank(values, "day", isSuspension ? times.dayAndTime(until) : times.day(until));
         });
         stepTextFor(content)

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
-import { formatGroups } from '../../shared/domain/groups.js';
+import { formatGroups, parseGroups } from '../../shared/domain/groups.js';
 import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { codesView, hasCodes, showCodes } from '../common/codes.js';
 import { field, form, formValues } from '../common/components.js';
@@ -166,22 +166,26 @@ const accountStatus = (each) =>
 function openAddUserDialog() {
   const roles = roleFields();
   /**
-   * Set once the account exists, so that a retry only assigns the role.
+   * Set once the account exists, so that a retry only assigns the role and the groups.
    * @type {NewAccount | undefined}
    */
   let account;
+  /** @type {string[]} */
+  let groups = [];
   /** @param {Record<string, string>} values */
   async function send(values) {
     const isRetry = Boolean(account);
     roles.check(values);
-    account ??= await createAccount(values);
+    groups = isRetry ? groups : parseGroups(values.group);
+    // Only the first group is imported, so that the university's list doesn't replace the others.
+    account ??= await createAccount({ ...values, group: formatGroups(groups.slice(0, 1)) });
     if (!account) {
       return;
     }
     try {
-      if (isRetry || values.role !== 'STUDENT') {
+      if (isRetry || values.role !== 'STUDENT' || groups.length > 1) {
         const user = encodeURIComponent(`student:${account.student_id}`);
-        await ask(`/v1/users/${user}`, { verb: 'PATCH', body: roles.changes(values) });
+        await ask(`/v1/users/${user}`, { verb: 'PATCH', body: { ...roles.changes(values), groups } });
       }
       dismissDialog();
     } finally {

@@ -22,6 +22,7 @@ import dlsms.core.model.DrawEntry;
 import dlsms.core.model.DrawPriority;
 import dlsms.core.model.DrawProgress;
 import dlsms.core.model.EndedSessions;
+import dlsms.core.model.Groups;
 import dlsms.core.model.Guest;
 import dlsms.core.model.GuestRemoval;
 import dlsms.core.model.ImportSource;
@@ -122,6 +123,7 @@ final class PinnedLevelFour {
                 true,
                 List.of(),
                 Block.NONE,
+                Groups.NONE,
                 1,
                 2,
                 3,

@@ -104,7 +104,7 @@ final class PinnedLevelSeven {
                 "",
                 Role.STUDENT,
                 Instant.EPOCH,
-                AccountDetails.NEW.with(AccountAccess.NONE.with(block)));
+                AccountDetails.NEW.with(AccountAccess.NONE.with(block).withAddedGroups(Groups.of("access"))));
         return UserChange.NONE
                 .withBlocked(Optional.of(true))
                 .withGroups(Optional.of(Groups.of("law", "access")))

@@ -73,6 +73,19 @@ class BlockTermsTest {
     }
 
     @Test
+    void userIsToldOfEachEnd() {
+        List<PersonalNotice> notices = new ArrayList<>();
+        campus.library.setEntryListener(entry -> notices.addAll(PersonalNotices.forMessages(entry)));
+        Optional<Instant> end = Optional.of(campus.at("12:00"));
+
+        changeAnn(block(end, false), "Noise");
+        changeAnn(block(end, false), "Much noise");
+        changeAnn(block(Optional.empty(), false), "");
+
+        assertThat(notices).extracting(PersonalNotice::until).containsExactly(end, Optional.empty());
+    }
+
+    @Test
     void reasonOfAGuestsBlockIsNotForTheHost() {
         List<PersonalNotice> notices = new ArrayList<>();
         campus.ann.confirms(accepted(campus.ben.reserves(Campus.ROOM, campus.from("14:00", "15:00"), campus.ann)));
