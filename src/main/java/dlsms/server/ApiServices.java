@@ -105,7 +105,7 @@ public record ApiServices(
                         channels),
                 new ReservationApi(
                         gateway, useCases.reservations(), useCases.rooms(), useCases.calendars(), access.accounts()),
-                new ReservationChangeApi(new ChangeLists(gateway), channels),
+                new ReservationChangeApi(new ChangeLists(gateway, useCases.reservations()), channels),
                 new RoomApi(useCases.rooms(), useCases.reservations(), access.accounts()),
                 new DailyDrawApi(new DailyDraws(gateway), useCases.rooms(), access.accounts()),
                 new LoanApi(useCases.loans(), access.accounts(), channels),

@@ -19,12 +19,18 @@ final class ChangeListCodec {
                     .setReservationId(change.reservation().value());
             switch (change) {
                 case ChangeReservations.Cancel _ -> target.setCancel(true);
+                case ChangeReservations.CheckIn checkIn ->
+                    target.setCheckIn(true).setProof(PresenceCodec.encode(checkIn.proof()));
+                case ChangeReservations.StepAway _ -> target.setStepAway(true);
+                case ChangeReservations.CheckOut _ -> target.setCheckOut(true);
+                case ChangeReservations.Undo undo -> target.setUndo(true).setProof(PresenceCodec.encode(undo.proof()));
                 case ChangeReservations.WithdrawNoShow _ -> target.setWithdrawNoShow(true);
                 case ChangeReservations.Edit edit -> {
-                    target.setSimilarSeat(edit.toSimilarSeat()).setCheckIn(edit.checksIn());
-                    edit.seat().map(SeatId::value).ifPresent(target::setSeatId);
-                    edit.start().map(Micros::of).ifPresent(target::setStart);
-                    edit.end().map(Micros::of).ifPresent(target::setEnd);
+                    ChangeList.Edit.Builder fields = target.getEditBuilder();
+                    fields.setSimilarSeat(edit.toSimilarSeat()).setCheckIn(edit.checksIn());
+                    edit.seat().map(SeatId::value).ifPresent(fields::setSeatId);
+                    edit.start().map(Micros::of).ifPresent(fields::setStart);
+                    edit.end().map(Micros::of).ifPresent(fields::setEnd);
                 }
             }
         }
@@ -38,17 +44,25 @@ final class ChangeListCodec {
 
     private static ChangeReservations.Change decode(ChangeList.Change change) {
         var id = new ReservationId(change.getReservationId());
-        if (change.getCancel()) {
-            return new ChangeReservations.Cancel(id);
-        }
-        return change.getWithdrawNoShow()
-                ? new ChangeReservations.WithdrawNoShow(id)
-                : new ChangeReservations.Edit(
-                        id,
-                        change.hasSeatId() ? Optional.of(new SeatId(change.getSeatId())) : Optional.empty(),
-                        change.getSimilarSeat(),
-                        ValueCodec.optionalInstant(change.hasStart(), change.getStart()),
-                        ValueCodec.optionalInstant(change.hasEnd(), change.getEnd()),
-                        change.getCheckIn());
+        return switch (change.getKindCase()) {
+            case CANCEL -> new ChangeReservations.Cancel(id);
+            case CHECK_IN -> new ChangeReservations.CheckIn(id, PresenceCodec.decodeProof(change.getProof()));
+            case STEP_AWAY -> new ChangeReservations.StepAway(id);
+            case CHECK_OUT -> new ChangeReservations.CheckOut(id);
+            case UNDO -> new ChangeReservations.Undo(id, PresenceCodec.decodeProof(change.getProof()));
+            case WITHDRAW_NO_SHOW -> new ChangeReservations.WithdrawNoShow(id);
+            case EDIT -> decode(id, change.getEdit());
+            case KIND_NOT_SET -> throw new IllegalArgumentException("a change has no kind");
+        };
+    }
+
+    private static ChangeReservations.Edit decode(ReservationId id, ChangeList.Edit edit) {
+        return new ChangeReservations.Edit(
+                id,
+                edit.hasSeatId() ? Optional.of(new SeatId(edit.getSeatId())) : Optional.empty(),
+                edit.getSimilarSeat(),
+                ValueCodec.optionalInstant(edit.hasStart(), edit.getStart()),
+                ValueCodec.optionalInstant(edit.hasEnd(), edit.getEnd()),
+                edit.getCheckIn());
     }
 }

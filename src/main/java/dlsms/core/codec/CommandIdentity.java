@@ -56,7 +56,10 @@ public final class CommandIdentity {
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
             case LibraryCommand.ReserveAny _, DrawCommand _, CredentialCommand _, OwnFeatureCommand _ -> false;
             case LibraryCommand.ReserveSeveral _, LibraryCommand.ChangeEnd _, LibraryCommand.StepAway _ -> false;
-            case ChangeReservations _ -> false;
+            case ChangeReservations list ->
+                list.changes().stream()
+                        .anyMatch(change -> change instanceof ChangeReservations.Step step
+                                && variesBetweenAttempts(step.command()));
             case LibraryCommand.End _, LibraryCommand.Cancel _, ImportReservations _, PartyCommand _ -> false;
             case LibraryCommand.JoinWaitlist _, LibraryCommand.LeaveWaitlist _, LibraryCommand.Notify _ -> false;
             case LibraryCommand.AddSeat _, LibraryCommand.ChangeSeat _, LibraryCommand.ImportSeats _ -> false;

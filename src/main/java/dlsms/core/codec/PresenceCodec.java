@@ -10,6 +10,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.wire.command.Arrive;
+import dlsms.wire.command.ChangeList;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.PassGate;
 import dlsms.wire.command.Place;
@@ -119,6 +120,11 @@ final class PresenceCodec {
     static void clearProofs(Command.Builder target) {
         if (target.hasCheckIn()) {
             target.getCheckInBuilder().clearProof();
+        }
+        if (target.hasChangeReservations()) {
+            target.getChangeReservationsBuilder()
+                    .getChangesBuilderList()
+                    .forEach(ChangeList.Change.Builder::clearProof);
         }
         if (target.hasUndo()) {
             target.getUndoBuilder().clearProof();

@@ -155,7 +155,7 @@ public final class LibraryRules {
         this.anySeatRules = new AnySeatRules(reservationRules, waitlistRules);
         this.attendanceRules = new AttendanceRules(reservationRules);
         this.changeRules = new ReservationChangeRules(reservationRules);
-        this.changeListRules = new ChangeListRules(reservationRules, changeRules);
+        this.changeListRules = new ChangeListRules(reservationRules, changeRules, this::decide);
         this.undoRules = new UndoRules(policy, reservationRules);
         this.seatChangeRules = new SeatChangeRules(policy);
         this.seatProblemRules = new SeatProblemRules(reservationRules, changeRules, seatChangeRules);

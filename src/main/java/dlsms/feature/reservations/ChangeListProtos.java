@@ -20,6 +20,8 @@ import dlsms.wire.v1.ChangeReservationsResponse;
 import dlsms.wire.v1.ReservationChange;
 import dlsms.wire.v1.ReservationChangePreview;
 import dlsms.wire.v1.SeatAndPeriod;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,24 +41,36 @@ final class ChangeListProtos {
                         : Optional.empty(),
                 change.hasEndTime() ? Optional.of(Convert.instant("end_time", change.getEndTime())) : Optional.empty(),
                 change.getCheckIn());
-        boolean edits = edit.moves() || edit.end().isPresent() || edit.checksIn();
-        Inputs.check(
-                Inputs.require(
-                        !(change.getCancel() && (edits || change.getWithdrawNoShow())),
-                        "cancel",
-                        "cancel can't be combined with another change of the same reservation"),
-                Inputs.require(
-                        !(change.getWithdrawNoShow() && edits),
-                        "withdraw_no_show",
-                        "withdraw_no_show can't be combined with another change of the same reservation"),
-                Inputs.require(
-                        !(edit.toSimilarSeat() && edit.seat().isPresent()),
-                        "similar_seat",
-                        "similar_seat can't be combined with seat_id"));
+        boolean edits = edit.moves() || edit.end().isPresent();
+        Map<String, ChangeReservations.Change> standalone = new LinkedHashMap<>();
         if (change.getCancel()) {
-            return new ChangeReservations.Cancel(id);
+            standalone.put("cancel", new ChangeReservations.Cancel(id));
         }
-        return change.getWithdrawNoShow() ? new ChangeReservations.WithdrawNoShow(id) : edit;
+        if (change.getWithdrawNoShow()) {
+            standalone.put("withdraw_no_show", new ChangeReservations.WithdrawNoShow(id));
+        }
+        if (change.getStepAway()) {
+            standalone.put("step_away", new ChangeReservations.StepAway(id));
+        }
+        if (change.getCheckOut()) {
+            standalone.put("check_out", new ChangeReservations.CheckOut(id));
+        }
+        if (change.getUndo()) {
+            standalone.put("undo", new ChangeReservations.Undo(id, Optional.empty()));
+        }
+        for (String field : standalone.keySet()) {
+            Inputs.check(Inputs.require(
+                    standalone.size() == 1 && !edits && !edit.checksIn(),
+                    field,
+                    field + " can't be combined with another change of the same reservation"));
+        }
+        Inputs.check(Inputs.require(
+                !(edit.toSimilarSeat() && edit.seat().isPresent()),
+                "similar_seat",
+                "similar_seat can't be combined with seat_id"));
+        return standalone.values().stream()
+                .findFirst()
+                .orElse(edit.checksIn() && !edits ? new ChangeReservations.CheckIn(id, Optional.empty()) : edit);
     }
 
     /** @param channels the channels that this node sends through */
@@ -86,7 +100,7 @@ final class ChangeListProtos {
                 if (allowed.change() instanceof ChangeReservations.Edit) {
                     message.setAfter(seatAndPeriod(preview, allowed.after()));
                 }
-                allowed.overridden().forEach(rule -> message.addOverridden(of(rule)));
+                allowed.overridden().forEach(rule -> message.addOverridden(overriddenRule(rule)));
                 allowed.dayHours()
                         .ifPresent(hours ->
                                 message.setClosureReason(hours.reason()).setOpenTimes(OpenSpan.format(hours.open())));
@@ -102,6 +116,14 @@ final class ChangeListProtos {
                 .setReason(problem.reason())
                 .setText(problem.text())
                 .putAllDetails(problem.isoDetails())
+                .build();
+    }
+
+    /** Leaves out the period of the user's other reservation, which may be in a branch that the caller can't see. */
+    private static ChangeObstacle overriddenRule(Outcome.Rejected rule) {
+        return of(rule).toBuilder()
+                .removeDetails("start_time")
+                .removeDetails("end_time")
                 .build();
     }
 

@@ -10,6 +10,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.UserId;
 import dlsms.service.Call;
@@ -30,9 +31,11 @@ public final class ChangeLists {
     private static final Pattern PREVIEW_TOKEN = Pattern.compile("([0-9a-f]{16})?");
 
     private final Gateway gateway;
+    private final Reservations reservations;
 
-    public ChangeLists(Gateway gateway) {
+    public ChangeLists(Gateway gateway, Reservations reservations) {
         this.gateway = gateway;
+        this.reservations = reservations;
     }
 
     /** @param users the users of the reservations that the list names */
@@ -51,6 +54,29 @@ public final class ChangeLists {
                         "preview_token",
                         "preview_token must be the token from a preview"));
         return new ChangeReservations(changes, previewToken);
+    }
+
+    /**
+     * Adds the caller's proof of presence to the changes that can need one.
+     *
+     * @param code the code shown on a screen; may be empty
+     */
+    ChangeReservations withProofs(Call call, ChangeReservations command, String code) {
+        return new ChangeReservations(
+                command.changes().stream()
+                        .map(change -> withProof(call, change, code))
+                        .toList(),
+                command.previewToken());
+    }
+
+    private ChangeReservations.Change withProof(Call call, ChangeReservations.Change change, String code) {
+        ReservationId id = change.reservation();
+        if (change instanceof ChangeReservations.CheckIn) {
+            return new ChangeReservations.CheckIn(id, reservations.checkInProof(call, code, id));
+        }
+        return change instanceof ChangeReservations.Undo
+                ? new ChangeReservations.Undo(id, reservations.proofFor(call, code, id))
+                : change;
     }
 
     Preview preview(Call call, ChangeReservations command) {

@@ -34,11 +34,13 @@ public final class ReservationChangeApi extends ReservationChangeServiceGrpc.Res
                     request.getPreviewToken());
             if (request.getValidateOnly()) {
                 Call call = incoming.read().withReason(request.getReason());
-                ChangeLists.Preview preview = changeLists.preview(call, command);
+                ChangeLists.Preview preview =
+                        changeLists.preview(call, changeLists.withProofs(call, command, request.getCode()));
                 return Blocking.compute(() -> ChangeListProtos.of(preview, call.actor(), channels));
             }
             Call call = incoming.callWithInputHash(request).withReason(request.getReason());
-            List<Reservations.Detail> results = changeLists.apply(call, command);
+            List<Reservations.Detail> results =
+                    changeLists.apply(call, changeLists.withProofs(call, command, request.getCode()));
             return Blocking.compute(() -> ChangeReservationsResponse.newBuilder()
                     .addAllReservations(results.stream()
                             .map(each -> ReservationProtos.forCaller(each, call.actor()))

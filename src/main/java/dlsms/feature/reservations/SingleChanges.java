@@ -35,7 +35,7 @@ final class SingleChanges {
 
     private static Optional<LibraryCommand> commandFor(ChangeListPreview.Allowed item, Instant now) {
         return switch (item.change()) {
-            case ChangeReservations.Cancel cancel -> Optional.of(new LibraryCommand.Cancel(cancel.reservation()));
+            case ChangeReservations.Step step -> Optional.of(step.command());
             case ChangeReservations.WithdrawNoShow _ -> Optional.empty();
             case ChangeReservations.Edit edit -> commandFor(edit, item.before(), item.after(), now);
         };

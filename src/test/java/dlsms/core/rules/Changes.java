@@ -4,6 +4,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.ChangeReservations.Change;
 import dlsms.core.model.command.ChangeReservations.Edit;
+import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
@@ -21,6 +22,10 @@ public final class Changes {
 
     public static Change cancel(Reservation reservation) {
         return new ChangeReservations.Cancel(reservation.id());
+    }
+
+    public static Change undo(Reservation reservation) {
+        return new ChangeReservations.Undo(reservation.id(), Optional.empty());
     }
 
     public static Change withdrawNoShow(Reservation reservation) {
@@ -69,17 +74,20 @@ public final class Changes {
 
     private static Change random(Reservation reservation, SeatId seat, RandomGenerator dice) {
         if (!reservation.status().isOpen() && dice.nextBoolean()) {
-            return withdrawNoShow(reservation);
+            return dice.nextBoolean() ? withdrawNoShow(reservation) : undo(reservation);
         }
         Duration shift = Duration.ofMinutes(15L * dice.nextInt(-4, 5));
         Instant end = reservation.slot().end().plus(shift);
-        return switch (dice.nextInt(8)) {
+        return switch (dice.nextInt(11)) {
             case 0 -> cancel(reservation);
             case 1 -> toSeat(reservation, seat);
             case 2, 3 -> toSimilarSeat(reservation);
             case 4 -> toSeat(reservation, seat, end);
             case 5 -> toEnd(reservation, end);
             case 6 -> toPeriod(reservation, new Slot(reservation.slot().start().plus(shift), end));
+            case 7 -> new ChangeReservations.CheckIn(reservation.id(), Optional.of(Proof.CODE));
+            case 8 -> new ChangeReservations.StepAway(reservation.id());
+            case 9 -> new ChangeReservations.CheckOut(reservation.id());
             default -> andCheckIn(toSeat(reservation, seat, end));
         };
     }

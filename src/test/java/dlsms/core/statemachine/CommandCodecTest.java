@@ -28,6 +28,7 @@ import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.SpecialDays;
+import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
@@ -94,6 +95,12 @@ class CommandCodecTest {
                                     List.of(
                                             new ChangeReservations.Cancel(new ReservationId(1)),
                                             new ChangeReservations.WithdrawNoShow(new ReservationId(2)),
+                                            new ChangeReservations.CheckIn(
+                                                    new ReservationId(11), Optional.of(Proof.CODE)),
+                                            new ChangeReservations.StepAway(new ReservationId(12)),
+                                            new ChangeReservations.CheckOut(new ReservationId(13)),
+                                            new ChangeReservations.Undo(
+                                                    new ReservationId(14), Optional.of(Proof.NETWORK)),
                                             new ChangeReservations.Edit(
                                                     new ReservationId(3),
                                                     Optional.of(SEAT),
@@ -184,6 +191,9 @@ class CommandCodecTest {
             case LibraryCommand.Move move -> move.proof().isPresent();
             case LibraryCommand.ReportProblem report -> report.proof().isPresent();
             case LibraryCommand.Undo undo -> undo.proof().isPresent();
+            case ChangeReservations list ->
+                list.changes().stream()
+                        .anyMatch(change -> change instanceof ChangeReservations.Step step && hasProof(step.command()));
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
             default -> command instanceof PresenceCommand.Arrive || command instanceof PresenceCommand.PassGate;
         };

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.http.JsonCalls;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
 import dlsms.integration.projection.PostgresUrl;
@@ -16,6 +17,8 @@ import dlsms.tier.Tier;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,6 +65,29 @@ class AuditLogOverHttpTest {
 
     private static JsonObject entries(String query) {
         return json(node.send(node.byStaff(SEARCH + query)));
+    }
+
+    @Test
+    void listOfChangesHasAnEntryWithItsReasonForEachReservation() {
+        JsonCalls staff = JsonCalls.staff(node);
+        Instant start = node.testNode.clock.now().plus(Duration.ofDays(1));
+        String series = "{'user':'%d','weeks':3,'reservations':[{'seat_id':1,'start_time':'%s','end_time':'%s'}]}"
+                .formatted(WebNode.BOB, start, start.plusSeconds(3_600));
+        String changes =
+                staff.ok("POST /v1/reservations:batchCreate", series).getAsJsonArray("reservations").asList().stream()
+                        .map(each -> "{'reservation_id':%s,'cancel':true}"
+                                .formatted(each.getAsJsonObject().get("id")))
+                        .collect(Collectors.joining(","));
+
+        staff.ok("POST /v1/reservations:change", "{'reason':'Carpet','changes':[%s]}".formatted(changes));
+
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(
+                                staff.get("/v1/auditEntries?query=Carpet").getAsJsonArray("entries"))
+                        .extracting(
+                                entry -> entry.getAsJsonObject().get("event").getAsString())
+                        .containsExactly("Cancelled", "Cancelled", "Cancelled"));
     }
 
     @Test

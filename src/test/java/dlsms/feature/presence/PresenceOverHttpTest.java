@@ -13,6 +13,7 @@ import dlsms.http.WebNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,26 @@ class PresenceOverHttpTest {
         node.testNode.clock.advance(Duration.ofSeconds(90));
         assertThat(resultOf(checkIn(ALICE, mine, old))).isEqualTo("CODE_TOO_OLD");
         assertThat(checkIn(ALICE, mine, digits("A")).get("proof").getAsString()).isEqualTo("code");
+    }
+
+    @Test
+    void listChecksInAndUndoesACheckOutOnlyWithACodeOfTheSameArea() {
+        lane.addSeat("'area':'B'");
+        lane.setRules("'presence':'code'");
+        String id = lane.reserve(ALICE, seat).replaceAll(".*/", "");
+
+        for (String change : List.of("check_in", "undo")) {
+            assertThat(resultOf(changeInList(id, change, ""))).isEqualTo("CODE_NEEDED");
+            assertThat(resultOf(changeInList(id, change, digits("B")))).isEqualTo("CODE_WRONG");
+            assertThat(changeInList(id, change, digits("A")).toString()).contains("CHECKED_IN");
+            node.testNode.clock.advance(Duration.ofMinutes(1));
+            changeInList(id, "check_out", "");
+        }
+    }
+
+    private JsonObject changeInList(String id, String change, String code) {
+        String body = "{'changes':[{'reservation_id':%s,'%s':true}],'code':'%s'}".formatted(id, change, code);
+        return lane.postAs(ALICE, "/v1/reservations:change", body);
     }
 
     @Test

@@ -10,6 +10,7 @@ import dlsms.tier.NeedsBrowser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,11 +32,11 @@ class CancelSeriesPageTest {
 
     private StudentFixture alice;
     private Browser browser;
+    private Instant start;
 
     @BeforeEach
     void openTheOptionsOfASeries() {
-        Instant start =
-                alice.node.testNode.clock.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(3 * 24 + 10));
+        start = alice.node.testNode.clock.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(3 * 24 + 10));
         alice.staff("/v1/reservations:batchCreate", """
                 {"user":"%d","weeks":7,"reservations":[{"seat_id":%d,"start_time":"%s","end_time":"%s"}]}""".formatted(
                         WebNode.ALICE, StudentFixture.FIRST_SEAT, start, start.plusSeconds(7_200)));
@@ -54,11 +55,41 @@ class CancelSeriesPageTest {
         browser.awaitNo(".mine");
         assertThat(alice.reservations()).isEmpty();
         browser.await(".undo", "7 reservations cancelled");
-        browser.ask("window.fetch = window.connectedFetch");
+        browser.ask("window.fetch = window.connectedFetch; window.isCut = false");
+        browser.ask(CUT_CONNECTION, 3);
         browser.press(".undo .again");
         browser.find(".mine");
         browser.awaitNo(".undo");
         assertThat(alice.reservations()).hasSize(7);
+    }
+
+    @Test
+    void undoRestoresTheDatesThatAreStillFree() {
+        browser.pressText("Cancel all 7");
+        browser.await(".undo", "7 reservations cancelled");
+        alice.othersTake(StudentFixture.FIRST_SEAT, start.plus(Duration.ofDays(7)), Duration.ofHours(1));
+
+        browser.press(".undo .again");
+
+        browser.find("[role=alert]:not(:empty)");
+        browser.find(".mine");
+        assertThat(alice.reservations()).hasSize(6);
+    }
+
+    @Test
+    void cancellationOfAllDatesByStaffIsOneNotice() {
+        String changes = alice.reservations().stream()
+                .map(each -> "{\"reservation_id\":%s,\"cancel\":true}".formatted(each.get("id")))
+                .collect(Collectors.joining(","));
+        alice.staff("/v1/reservations:change", "{\"reason\":\"Course ended\",\"changes\":[%s]}".formatted(changes));
+
+        alice.open("/");
+        browser.press(".to-mine");
+
+        browser.await(".news", "Course ended");
+        assertThat(browser.texts(".news li")).singleElement().asString().startsWith("7 reservations:");
+        browser.press(".news summary");
+        alice.check("series-cancelled-by-staff");
     }
 
     @Test

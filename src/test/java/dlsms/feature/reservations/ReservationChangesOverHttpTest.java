@@ -101,6 +101,19 @@ class ReservationChangesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void previewDoesNotSayWhenTheUsersOtherReservationIs() {
+        staff.ok("POST /v1/bookingRules:set", "{'seats_at_a_time_max':1}");
+        int longer = reserve(eve, 3, 9, 10);
+        reserve(eve, 26, 11, 12);
+        String body = "{'changes':[{'reservation_id':%d,'end_time':'%s'}],'validate_only':true}";
+
+        JsonObject item = list(staff.ok(CHANGE, body.formatted(longer, hour(13))), "previews")
+                .getFirst();
+
+        assertThat(item.get("overridden").toString()).contains("HAS_SEAT_THEN").doesNotContain("_time\"");
+    }
+
+    @Test
     void retryIsAnsweredAsTheFirstTime() {
         String body = "{'changes':[{'reservation_id':%d,'cancel':true},{'reservation_id':%d,'cancel':true}]}"
                 .formatted(reserve(eve, 3, 9, 10), reserve(eve, 3, 11, 12))

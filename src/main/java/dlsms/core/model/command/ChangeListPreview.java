@@ -97,6 +97,10 @@ public record ChangeListPreview(List<Item> items, List<LibraryEvent> events, Ins
     private static String kindOf(ChangeReservations.Change change) {
         return switch (change) {
             case ChangeReservations.Cancel _ -> "cancel";
+            case ChangeReservations.CheckIn _ -> "check in";
+            case ChangeReservations.StepAway _ -> "step away";
+            case ChangeReservations.CheckOut _ -> "check out";
+            case ChangeReservations.Undo _ -> "undo";
             case ChangeReservations.WithdrawNoShow _ -> "withdraw";
             case ChangeReservations.Edit _ -> "edit";
         };

@@ -4,6 +4,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -55,7 +56,45 @@ public record ChangeReservations(List<Change> changes, String previewToken) impl
         ReservationId reservation();
     }
 
-    public record Cancel(ReservationId reservation) implements Change {}
+    /** A change that is decided exactly like a command of its own. */
+    public sealed interface Step extends Change {
+        LibraryCommand command();
+    }
+
+    public record Cancel(ReservationId reservation) implements Step {
+        @Override
+        public LibraryCommand command() {
+            return new LibraryCommand.Cancel(reservation);
+        }
+    }
+
+    public record CheckIn(ReservationId reservation, Optional<Proof> proof) implements Step {
+        @Override
+        public LibraryCommand command() {
+            return new LibraryCommand.CheckIn(reservation, proof);
+        }
+    }
+
+    public record StepAway(ReservationId reservation) implements Step {
+        @Override
+        public LibraryCommand command() {
+            return new LibraryCommand.StepAway(reservation);
+        }
+    }
+
+    public record CheckOut(ReservationId reservation) implements Step {
+        @Override
+        public LibraryCommand command() {
+            return new LibraryCommand.End(reservation);
+        }
+    }
+
+    public record Undo(ReservationId reservation, Optional<Proof> proof) implements Step {
+        @Override
+        public LibraryCommand command() {
+            return new LibraryCommand.Undo(reservation, proof);
+        }
+    }
 
     /** Withdraws the no-show that the reservation has caused. Only staff may do this. */
     public record WithdrawNoShow(ReservationId reservation) implements Change {}

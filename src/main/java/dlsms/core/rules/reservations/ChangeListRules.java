@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -39,8 +40,14 @@ public final class ChangeListRules {
 
     private final ReservationRules reservationRules;
     private final ReservationChangeRules changeRules;
+    private final BiFunction<RuleContext, LibraryCommand, Decision> commandRules;
 
-    public ChangeListRules(ReservationRules reservationRules, ReservationChangeRules changeRules) {
+    /** @param commandRules decides a single command */
+    public ChangeListRules(
+            ReservationRules reservationRules,
+            ReservationChangeRules changeRules,
+            BiFunction<RuleContext, LibraryCommand, Decision> commandRules) {
+        this.commandRules = commandRules;
         this.reservationRules = reservationRules;
         this.changeRules = changeRules;
     }
@@ -99,12 +106,8 @@ public final class ChangeListRules {
     private Decision decide(
             RuleContext context, ChangeReservations.Change change, Reservation current, SimilarSeats similarSeats) {
         return switch (change) {
-            case ChangeReservations.Cancel _ ->
-                reservationRules.cancel(context, new LibraryCommand.Cancel(current.id()));
+            case ChangeReservations.Step step -> commandRules.apply(context, step.command());
             case ChangeReservations.WithdrawNoShow _ -> NoShowRules.forgive(context, current);
-            case ChangeReservations.Edit edit
-            when edit.checksIn() && !edit.moves() && edit.end().isEmpty() ->
-                reservationRules.checkIn(context, new LibraryCommand.CheckIn(current.id()));
             case ChangeReservations.Edit edit -> {
                 var statusCheck = new ReservationRules.StatusCheck(
                         edit.moves() ? Refusal.CANNOT_MOVE : Refusal.CANNOT_EXTEND, status -> !status.isOpen());

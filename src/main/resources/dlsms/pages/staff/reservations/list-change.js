@@ -170,7 +170,7 @@ class ListChange {
   async send(preview, reason = '') {
     const ids = preview.previews.filter((each) => each.allowed).map((each) => each.reservation_id);
     try {
-      await sendChanges(this.changesOf(ids), preview.preview_token, reason);
+      await sendChanges(this.changesOf(ids), preview.preview_token, { reason });
     } catch (error) {
       if (error instanceof Problem && error.reason === 'PREVIEW_OUTDATED') {
         await this.latest?.read.start();

@@ -248,7 +248,7 @@ export class ReservationChange {
     if (!token || (this.warnings().length && this.shownAt > seenUntil)) {
       return undefined;
     }
-    return (await sendChanges([change], token, reason))[0];
+    return (await sendChanges([change], token, { reason }))[0];
   }
 }
 

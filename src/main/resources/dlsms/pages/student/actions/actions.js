@@ -294,7 +294,6 @@ async function move(oldReservation, seat, times, code) {
 function offerToUndoMove(oldReservation, moved, text) {
   const start = parseTime(moved.start_time);
   const isEarlier = start < parseTime(oldReservation.start_time);
-  const remaining = [oldReservation];
   feedback.offerUndo({
     text,
     freed: [oldReservation],
@@ -302,7 +301,7 @@ function offerToUndoMove(oldReservation, moved, text) {
       moved.moved_from_id === oldReservation.id
       && !(isEarlier && start <= libraryNow())
       && mine.reservations.some(({ id, status }) => id === moved.id && status === moved.status),
-    act: () => undoAll(remaining),
+    act: () => undoAll([oldReservation]),
   });
 }
 
@@ -371,36 +370,52 @@ async function changeAll(group, change, onPartlyRefused) {
   await sendChanges(changes, token);
 }
 
-/**
- * Returns whether one command has checked in at all seats. It is refused where presence must be proven, and during an
- * upgrade, and the user must not lose the seats for that.
- * @param {Reservation[]} group
- */
-const checkInAll = (group) =>
-  changeAll(group, { check_in: true }).then(
-    () => true,
-    (error) => (error instanceof Problem && error.status ? false : Promise.reject(error)),
-  );
+/** The methods that make one of these changes to a single reservation. */
+const singleMethods = { check_in: 'checkIn', step_away: 'stepAway', check_out: 'end', cancel: 'cancel', undo: 'undo' };
 
-/** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} method */
-export function changePresence(group, method) {
-  const remaining = [...group]; // a retry with a code skips completed ones
-  return actWithProof(async (code) => {
-    let updatedReservation;
-    if (method === 'checkIn' && remaining.length > 1 && !code && (await checkInAll(remaining))) {
-      remaining.length = 0;
+/**
+ * Makes a change to those reservations that allow it, in one command, and then throws the first refusal. The user must
+ * not lose all seats because of one. A missing code changes nothing, so that the action can be repeated with it.
+ * @param {Reservation[]} group @param {keyof typeof singleMethods} change @param {string} [code]
+ * @returns {Promise<Reservation[]>}
+ */
+async function changeAllowed(group, change, code) {
+  const changes = group.map(({ id }) => ({ reservation_id: id, [change]: true }));
+  const preview = group.length > 1 && (await previewChanges(changes, code).catch(ignoreDuringUpgrade));
+  if (!preview) {
+    const results = [];
+    for (const { id } of group) {
+      results.push(await post(`/v1/reservations/${id}:${singleMethods[change]}`, { code }));
     }
-    for (; remaining.length; remaining.shift()) {
-      updatedReservation = await post(`/v1/reservations/${remaining[0].id}:${method}`, { code });
-    }
+    return results;
+  }
+  const problems = preview.previews.flatMap(({ refusal }) => (refusal ? [obstacleProblem(refusal)] : []));
+  const missingCode = problems.find(({ reason }) => reason.startsWith('CODE_'));
+  const results = missingCode ? [] : await sendChanges(changes, preview.preview_token, { code });
+  if (problems.length) {
+    throw missingCode ?? problems[0];
+  }
+  return results;
+}
+
+/** Nodes of 1.2 don't know lists of changes, and newer ones refuse them until the upgrade ends. @param {unknown} error */
+function ignoreDuringUpgrade(error) {
+  if (!(error instanceof Problem && (error.reason === 'UPGRADE_UNDER_WAY' || [404, 405].includes(error.status)))) {
+    throw error;
+  }
+}
+
+/** @param {Reservation[]} group reservations for the same time @param {'check_in' | 'step_away'} change */
+export const changePresence = (group, change) =>
+  actWithProof(async (code) => {
+    const results = await changeAllowed(group, change, code);
     rememberSeat(group[0].seat_id);
-    if (method === 'stepAway' && !updatedReservation.away) {
+    if (change === 'step_away' && !results.some((each) => each.away)) {
       feedback.showNotice(say('mine.said-no-break'));
       return '';
     }
-    return say(method === 'checkIn' ? 'mine.said-there' : 'mine.said-away', groupTextValues(group));
+    return say(change === 'check_in' ? 'mine.said-there' : 'mine.said-away', groupTextValues(group));
   });
-}
 
 /**
  * Cancels reservations, or checks out if the user is checked in.
@@ -409,16 +424,9 @@ export function changePresence(group, method) {
  */
 export const cancelOrCheckOut = (batch) =>
   act(async () => {
-    const method = batch[0].status === 'CHECKED_IN' ? 'end' : 'cancel';
-    if (method === 'cancel' && batch.length > 1) {
-      await cancelAll(batch);
-      offerToUndoRelease(batch);
-    } else {
-      for (const [at, { id }] of batch.entries()) {
-        await post(`/v1/reservations/${id}:${method}`);
-        offerToUndoRelease(batch.slice(0, at + 1));
-      }
-    }
+    const change = batch[0].status === 'CHECKED_IN' ? 'check_out' : 'cancel';
+    await (change === 'cancel' && batch.length > 1 ? cancelAll(batch) : changeAllowed(batch, change));
+    offerToUndoRelease(batch);
     rememberSeat(batch[0].seat_id);
     return say('mine.said-over', groupTextValues(batch));
   });
@@ -449,35 +457,18 @@ async function warnIfStillReserved(batch) {
 
 /** @param {Reservation[]} freed */
 function offerToUndoRelease(freed) {
-  const remaining = [...freed];
   const text = freed.every((each) => each.start_time === freed[0].start_time)
     ? say('undo.given-back', groupTextValues(freed))
     : say('undo.cancelled', { count: freed.length });
-  feedback.offerUndo({ text, freed, act: () => undoAll(remaining) });
+  feedback.offerUndo({ text, freed, act: () => undoAll(freed) });
 }
 
-/**
- * Undoes cancellations, check-outs or a move. If one seat is no longer free, the others are still restored.
- * @param {Reservation[]} remaining the reservations to restore. Each is removed once handled, so that a retry skips it.
- */
-const undoAll = (remaining) =>
+/** Undoes cancellations, check-outs or a move. @param {Reservation[]} freed */
+const undoAll = (freed) =>
   actWithProof(async (code) => {
-    const [{ seat_id: seat, end_time: until }, ...rest] = remaining;
-    let refusal;
-    for (; remaining.length; remaining.shift()) {
-      try {
-        await post(`/v1/reservations/${remaining[0].id}:undo`, { code });
-      } catch (error) {
-        if (!(error instanceof Problem) || error.allowsAnotherCode) {
-          throw error;
-        }
-        refusal ??= error;
-      }
-    }
-    if (refusal) {
-      throw refusal;
-    }
-    return rest.length ? say('several.said', { count: rest.length + 1 }) : confirmSeat(seat, parseTime(until));
+    await changeAllowed(freed, 'undo', code);
+    const [{ seat_id: seat, end_time: until }] = freed;
+    return freed.length > 1 ? say('several.said', { count: freed.length }) : confirmSeat(seat, parseTime(until));
   });
 
 /** Shows the seats that are free after a reservation. @param {Reservation} reservation @param {Date} until */

@@ -77,7 +77,7 @@ function checkedInChoices(group) {
   const checkOut = { text: say('mine.end'), kind: 'END', act: () => cancelOrCheckOut(group) };
   if (reservation.away) {
     const text = say(reservation.reported_empty ? 'empty.still-here' : 'mine.back');
-    return [{ text, isMain: true, act: () => changePresence(group, 'checkIn') }, checkOut];
+    return [{ text, isMain: true, act: () => changePresence(group, 'check_in') }, checkOut];
   }
   const rules = rulesAt(reservation);
   const breakMinutes = rules.away_minutes ?? rules.meal_away_minutes ?? 0;
@@ -85,7 +85,7 @@ function checkedInChoices(group) {
   const takeBreak = {
     text: say('mine.away', { span: formatMinutes(breakMinutes) }),
     kind: 'STEP_AWAY',
-    act: () => changePresence(group, 'stepAway'),
+    act: () => changePresence(group, 'step_away'),
   };
   const usual = breakMinutes ? [takeBreak, checkOut] : [checkOut];
   const { end } = timesOf(reservation);
@@ -99,7 +99,7 @@ function checkedInChoices(group) {
 function reservedChoices(group) {
   const [reservation] = group;
   const { canCheckIn, hasBegun } = timesOf(reservation);
-  const checkIn = { text: say('mine.check-in'), isMain: true, act: () => changePresence(group, 'checkIn') };
+  const checkIn = { text: say('mine.check-in'), isMain: true, act: () => changePresence(group, 'check_in') };
   return [
     ...(canCheckIn && !isAutomatic(reservation) && !isPending(reservation) ? [checkIn] : []),
     ...(hasBegun || group.length > 1 ? [] : [{ text: say('change.act'), act: () => beginChange(reservation) }]),

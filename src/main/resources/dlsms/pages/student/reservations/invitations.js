@@ -92,7 +92,7 @@ function card(/** @type {Reservation[]} */ series) {
       ${
         mayCheckIn
           ? html`
-        <button class="main" @click=${() => changePresence([invitation], 'checkIn')}>
+        <button class="main" @click=${() => changePresence([invitation], 'check_in')}>
           ${say('mine.check-in')}</button>`
           : nothing
       }

@@ -17,7 +17,7 @@ import * as place from '../state/place.js';
 import { createReader, loadingStatus } from '../state/reads.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
-import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../state/unread-notices.js';
+import { byAction, markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../state/unread-notices.js';
 import { offlineNotice, seriesCard, cardsAndRows } from './card.js';
 import { awaitResults, drawEntryRows } from './draw-entries.js';
 import { invitationList } from './invitations.js';
@@ -98,23 +98,24 @@ function allStaysView() {
   markRead();
   const unreadNotices = noticesUnreadSince(initialReadMarker.until);
   const relevantNotices = currentNotices();
-  const olderNotices = relevantNotices.filter((each) => !unreadNotices.includes(each));
+  const olderNotices = byAction(relevantNotices.filter((each) => !unreadNotices.includes(each)));
   const closureNoticeIds = idsOfClosureNotices(relevantNotices.slice(0, noticesMax));
   const pastReservations = (pastReservationsRequest().value ?? []).filter(
     (each) => !each.continued || each.status === 'COMPLETED',
   );
-  const unreadList = (/** @type {Notice[]} */ notices) =>
-    notices.length ? html`<div class="told">${noticeList(notices, closureNoticeIds)}</div>` : nothing;
+  const unreadActions = byAction(unreadNotices);
+  const unreadList = (/** @type {Notice[][]} */ actions) =>
+    actions.length ? html`<div class="told">${noticeList(actions, closureNoticeIds)}</div>` : nothing;
   // Only the newest notice comes before the cards, so that the current seat is always on the screen.
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${offlineNotice()}
       ${linkedStayId() && !mine.cachedAt ? html`<p role="status">${say('mine.linked-gone')}</p>` : nothing}
-      ${unreadList(unreadNotices.slice(0, 1))}
+      ${unreadList(unreadActions.slice(0, 1))}
       ${waitlistCards(mine.waiting.filter(hasOffer))}
       ${cards}
-      ${unreadList(unreadNotices.slice(1))}
+      ${unreadList(unreadActions.slice(1))}
       ${waiting.map(freeSeatCard)}
       ${invitationCards}
       ${rowList('mine.later', rows)}
@@ -141,16 +142,18 @@ function allStaysView() {
 
 /**
  * Renders notices with up to two lines each. A tap shows the rest, with the area and the time of sending.
- * @param {Notice[]} notices
+ * @param {Notice[][]} actions the notices of each action
  * @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
  */
-const noticeList = (notices, closureNoticeIds) => html`
-  <ul class="plain news" aria-label=${say('news.title')}>${notices
+const noticeList = (actions, closureNoticeIds) => html`
+  <ul class="plain news" aria-label=${say('news.title')}>${actions
     .slice(0, noticesMax)
-    .map((each) => noticeItem(each, closureNoticeIds.includes(each.id)))}</ul>`;
+    .map((each) => noticeItem(each, closureNoticeIds.includes(each[0].id)))}</ul>`;
 
-/** @param {Notice} notice @param {boolean} isClosure */
-function noticeItem(notice, isClosure) {
+/** @param {Notice[]} notices those of one action @param {boolean} isClosure */
+function noticeItem(notices, isClosure) {
+  const [notice, ...others] = [...notices].sort((a, b) => +parseTime(a.start_time) - +parseTime(b.start_time));
+  const periods = others.map((each) => html`<small>${formatDatedPeriod(each.start_time, each.end_time)}</small>`);
   const seatValues = notice.kind === 'MOVED' ? seatAndArea(notice.seat_id) : seatTextValues(notice.seat_id);
   const text = `${noticeText(notice, seatValues)} ${isClosure ? say('news.library-closed') : ''}`;
   const details = [
@@ -158,8 +161,10 @@ function noticeItem(notice, isClosure) {
     areaName(place.live?.seats.get(notice.seat_id)?.area),
   ];
   return html`
-    <li><details><summary><span title=${text}>${text}</span></summary>
-      <small>${details.filter(Boolean).join(' · ')}</small></details></li>`;
+    <li><details><summary><span title=${text}>${
+      others.length ? html`<b>${say('news.several', { count: others.length + 1 })}</b> ` : nothing
+    }${text}</span></summary>
+      ${periods}<small>${details.filter(Boolean).join(' · ')}</small></details></li>`;
 }
 
 /** @param {Reservation} reservation */

@@ -142,7 +142,7 @@ const relevanceChecks = [
     ['PAUSED_HERE'],
     ({ end_time: end }) => isInFuture(end) && user()?.local_suspensions.some((each) => each.end_time === end),
   ],
-  [['BLOCKED'], () => user()?.blocked],
+  [['BLOCKED'], (_, laterNotices) => user()?.blocked && !laterNotices.some(({ kind }) => kind === 'BLOCKED')],
   [
     ['UNBLOCKED', 'PAUSE_LIFTED'],
     (notice) => isRecent(notice) && !user()?.blocked && !isInFuture(user()?.paused_until_time),
@@ -174,6 +174,13 @@ export const currentNotices = () =>
     return isRelevant(notice, laterNotices) && !laterNotices.some((each) => subjectOf(each) === subjectOf(notice));
   });
 
+/** Groups the notices about reservations that one action has changed in the same way. @param {Notice[]} notices */
+export function byAction(notices) {
+  const actionOf = (/** @type {Notice} */ { id, kind, reservation_id: stay, create_time: time }) =>
+    stay ? kind + time : id;
+  return [...new Set(notices.map(actionOf))].map((action) => notices.filter((each) => actionOf(each) === action));
+}
+
 const lastReadStorageKey = () => `dlsms.seen.${session.user?.id}`;
 
 /** Returns the time of the newest notice that the user has read on this device. */
@@ -193,6 +200,6 @@ export const isUnanswered = ({ party }) => party?.guests[0]?.answer === 'INVITED
 
 /** Counts the unread notices, the offers and the unanswered invitations. A series counts once. */
 export const newsCount = () =>
-  noticesUnreadSince().length
+  byAction(noticesUnreadSince()).length
   + mine.waiting.filter(hasOffer).length
   + new Set(mine.invitations.filter(isUnanswered).map((each) => each.series_id || each.id)).size;

@@ -38,6 +38,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.StaffRole;
 import dlsms.core.rules.Campus;
+import dlsms.core.rules.Changes;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Student;
 import java.time.LocalDate;
@@ -46,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +89,33 @@ class ChangeListTest {
                         ? refused.refusal().refusal().name()
                         : "allowed")
                 .toList();
+    }
+
+    @Test
+    void severalSeatsGoThroughABreakACheckOutAndItsUndoTogether() {
+        campus.sets("{away_minutes: 30}");
+        List<Reservation> seats =
+                List.of(accepted(ann.reserves(DESK, morning)), accepted(ben.reserves(OTHER_DESK, morning)));
+        campus.waitsUntil("09:00");
+
+        assertThat(staffChangeAll(seats, id -> new ChangeReservations.CheckIn(id, Optional.empty())))
+                .extracting(Reservation::status)
+                .containsExactly(Status.CHECKED_IN, Status.CHECKED_IN);
+        assertThat(staffChangeAll(seats, ChangeReservations.StepAway::new))
+                .extracting(Reservation::isAway)
+                .containsExactly(true, true);
+        campus.waitsUntil("09:05");
+        staffChangeAll(seats, id -> new ChangeReservations.CheckIn(id, Optional.empty()));
+        Outcome checkedOut =
+                ann.does(list(new ChangeReservations.CheckOut(seats.getFirst().id())));
+        assertThat(results(checkedOut)).extracting(Reservation::status).containsExactly(Status.COMPLETED);
+
+        Outcome undone = ann.does(list(Changes.undo(seats.getFirst())));
+        assertThat(results(undone)).extracting(Reservation::slot).containsExactly(campus.from("09:05", "12:00"));
+    }
+
+    private List<Reservation> staffChangeAll(List<Reservation> all, Function<ReservationId, Change> change) {
+        return staffMake(all.stream().map(Reservation::id).map(change).toArray(Change[]::new));
     }
 
     @Test
