@@ -7,8 +7,11 @@ import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
 import dlsms.wire.library.CheckAvailabilityRequest;
 import dlsms.wire.v1.CancelReservationRequest;
+import dlsms.wire.v1.ChangeReservationsRequest;
 import dlsms.wire.v1.CreateReservationRequest;
 import dlsms.wire.v1.GetAvailabilityRequest;
+import dlsms.wire.v1.ReservationChange;
+import dlsms.wire.v1.ReservationChangeServiceGrpc;
 import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.SeatServiceGrpc;
 import java.io.IOException;
@@ -34,6 +37,9 @@ final class TrainingLoad {
 
     /** One in this many visits behaves like an app, which makes separate reads and reserves a specific seat. */
     private static final int APP_VISIT_INTERVAL = 8;
+
+    /** One in this many reservations of a program is moved in a list of changes, as staff do. */
+    private static final int LIST_INTERVAL = 4;
 
     private final int attemptsMin;
     private final long deadlineNanos;
@@ -119,8 +125,22 @@ final class TrainingLoad {
             if (number % 2 == 0) {
                 var cancel = CancelReservationRequest.newBuilder().setReservationId(id);
                 client.call(ReservationServiceGrpc.getCancelReservationMethod(), cancel.build());
+            } else if (number % LIST_INTERVAL == 1) {
+                moveInList(client, id);
             }
         };
+    }
+
+    private static void moveInList(LibraryClient client, int reservation) {
+        var method = ReservationChangeServiceGrpc.getChangeReservationsMethod();
+        var request = ChangeReservationsRequest.newBuilder()
+                .addChanges(ReservationChange.newBuilder()
+                        .setReservationId(reservation)
+                        .setSimilarSeat(true));
+        String token =
+                client.call(method, request.setValidateOnly(true).build()).getPreviewToken();
+        client.call(
+                method, request.setValidateOnly(false).setPreviewToken(token).build());
     }
 
     /**
