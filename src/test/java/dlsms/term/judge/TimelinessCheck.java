@@ -170,16 +170,13 @@ final class TimelinessCheck {
             return false;
         }
         SeatCriteria criteria = enter.criteria();
-        boolean wasCut = observations.state.draws().entriesOf(request.user()).stream()
-                .anyMatch(entry ->
-                        entry.criteria().equals(criteria) && entry.requested().isPresent());
-        boolean isDrawnNow = observations.state.draws().entriesOf(request.user()).stream()
-                .anyMatch(entry -> entry.criteria().equals(criteria)
-                        && !observations
-                                .state
-                                .draws()
-                                .dueTime(entry.area(), entry.day())
-                                .isAfter(observations.now()));
+        Optional<DrawEntry> entry = observations.state.draws().entriesOf(request.user()).stream()
+                .filter(each -> each.criteria().equals(criteria))
+                .findFirst();
+        boolean wasCut = entry.flatMap(DrawEntry::requested).isPresent();
+        Instant dueTime = entry.map(each -> observations.state.draws().dueTime(each.area(), each.day()))
+                .orElse(Instant.MIN);
+        boolean isDrawnNow = entry.isPresent() && !dueTime.isAfter(observations.now());
         return observations.excuses(Exemption.DRAW_DUE, isDrawnNow)
                 || observations.excuses(Exemption.CUT_BY_CLOSURE, wasCut && isRefusedForItsLength(criteria))
                 || criteria.preferences().stream()
@@ -190,7 +187,15 @@ final class TimelinessCheck {
                                 Optional.of(criteria.slot().start()),
                                 Optional.of(criteria.slot().end()),
                                 each.place().area()))
-                        .anyMatch(join -> observations.dryRun(request.user(), join) instanceof Outcome.WaitlistJoined);
+                        .map(join -> observations.dryRun(request.user(), join))
+                        .anyMatch(answer ->
+                                answer instanceof Outcome.WaitlistJoined || isSuspendedOnlyBefore(dueTime, answer));
+    }
+
+    private static boolean isSuspendedOnlyBefore(Instant draw, Outcome answer) {
+        return answer instanceof Outcome.Rejected why
+                && (why.refusal() == Refusal.PAUSED || why.refusal() == Refusal.PAUSED_HERE)
+                && why.possibleFrom().filter(end -> !end.isAfter(draw)).isPresent();
     }
 
     /** Tries each seat, because an entry for several areas gets the refusal of only one of them. */
