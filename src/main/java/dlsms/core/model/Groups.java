@@ -47,7 +47,7 @@ public record Groups(String text) implements Comparable<Groups> {
     /** Returns an error message if a name is invalid, or if there are too many. */
     public static Optional<String> validate(List<String> input) {
         if (input.size() > USER_GROUPS_MAX) {
-            return Optional.of("a person can be in at most " + USER_GROUPS_MAX + " groups (userGroupsMax)");
+            return Optional.of("groups must have at most " + USER_GROUPS_MAX + " names (userGroupsMax)");
         }
         return input.stream()
                 .flatMap(name -> TextRule.GROUP.problem(name).stream())

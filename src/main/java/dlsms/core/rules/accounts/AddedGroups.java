@@ -15,8 +15,8 @@ public final class AddedGroups {
     private AddedGroups() {}
 
     /**
-     * Records which groups staff have added with a change. A group that takes the place of the university's first one
-     * is a correction, which the university may correct again.
+     * Records which groups staff have added with a change. A single new group in place of the university's first
+     * one is a correction, which the university may correct again. Of several new groups, all are kept.
      */
     public static User afterChangeByStaff(RuleContext context, User before, User after) {
         Groups old = before.details().groups();
@@ -27,8 +27,8 @@ public final class AddedGroups {
         Groups oldAdded = before.details().access().addedGroups();
         String reported = old.filter(name -> !oldAdded.contains(name)).first();
         Groups newGroups = groups.filter(name -> !old.contains(name));
-        Groups additions = reported.isEmpty() || groups.contains(reported) ? newGroups : newGroups.withoutFirst();
-        Groups added = groups.filter(name -> oldAdded.contains(name) || additions.contains(name));
+        boolean isCorrection = !reported.isEmpty() && !groups.contains(reported) && !newGroups.hasSeveral();
+        Groups added = groups.filter(name -> oldAdded.contains(name) || !isCorrection && newGroups.contains(name));
         return after.with(after.details().with(after.details().access().withAddedGroups(added)));
     }
 

@@ -46,7 +46,7 @@ class AddedGroupsTest {
         "bachelor, access bachelor, master, access master",
         "'',       access,          master, master access",
         "bachelor, master,          staff,  staff",
-        "bachelor, master access,   staff,  staff access",
+        "bachelor, access master,   master, master access",
         "bachelor law, bachelor law access, master, master access",
         "bachelor, bachelor access, access master, access master",
         "bachelor, bachelor access, '',     access"
