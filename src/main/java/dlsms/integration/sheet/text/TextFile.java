@@ -72,8 +72,8 @@ public record TextFile(byte[] bytes, int start, Charset charset) {
         }
         if (!isMarked && !text.charset.equals(StandardCharsets.UTF_8) && isUtf8BeyondAscii(file)) {
             throw new UndecodableException(
-                    "the file is valid UTF-8, which " + text.charset.name()
-                            + " would garble: name no encoding. If the letters are then wrong, save the file in UTF-8",
+                    "the file is valid UTF-8, and has other letters in " + text.charset.name()
+                            + ": save it in UTF-8 to be sure, and name no encoding",
                     true);
         }
         OptionalInt invalidLine = text.findInvalidLine();
