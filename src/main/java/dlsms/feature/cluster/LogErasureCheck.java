@@ -2,11 +2,14 @@ package dlsms.feature.cluster;
 
 import dlsms.core.codec.Request;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.ChangeReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -43,10 +46,20 @@ final class LogErasureCheck {
     private static Predicate<LibraryState> forCommandWithReason(
             LibraryCommand command, Function<ReservationId, Optional<Reservation>> pastLookup) {
         if (command instanceof LibraryCommand.ReservationScoped scopedCommand) {
-            Optional<Reservation> pastReservation = pastLookup.apply(scopedCommand.reservation());
-            return state -> state.reservation(scopedCommand.reservation()).or(() -> pastReservation).stream()
-                    .allMatch(reservation -> isErased(state, reservation.user())
-                            || reservation.party().guests().stream().anyMatch(guest -> isErased(state, guest.user())));
+            return forReservation(scopedCommand.reservation(), pastLookup);
+        }
+        if (command instanceof ChangeReservations list) {
+            List<Predicate<LibraryState>> checks = list.changes().stream()
+                    .map(change -> forReservation(change.reservation(), pastLookup))
+                    .toList();
+            return state -> checks.stream().anyMatch(check -> check.test(state));
+        }
+        if (command instanceof LibraryCommand.ReserveSeveral several) {
+            return state -> isErased(state, several.user());
+        }
+        if (command instanceof AllocationCommand.RemoveTicket removal) {
+            return state -> state.loans().applications(removal.allocation()).byCode(removal.code()).stream()
+                    .allMatch(each -> isErased(state, each.user()));
         }
         if (command instanceof LibraryCommand.Reserve reserve) {
             return state -> isErased(state, reserve.user());
@@ -62,6 +75,14 @@ final class LogErasureCheck {
                     state.loans().loan(scopedCommand.loan()).stream().allMatch(loan -> isErased(state, loan.user()));
         }
         return state -> command instanceof LibraryCommand.EraseUser;
+    }
+
+    private static Predicate<LibraryState> forReservation(
+            ReservationId id, Function<ReservationId, Optional<Reservation>> pastLookup) {
+        Optional<Reservation> pastReservation = pastLookup.apply(id);
+        return state -> state.reservation(id).or(() -> pastReservation).stream()
+                .allMatch(reservation -> isErased(state, reservation.user())
+                        || reservation.party().guests().stream().anyMatch(guest -> isErased(state, guest.user())));
     }
 
     private static boolean isErased(LibraryState state, UserId user) {

@@ -116,7 +116,15 @@ public final class ChangeLists {
                 call.withLocalRead(),
                 state -> results.stream()
                         .map(each -> Reservations.detail(state, each))
+                        .filter(each -> maySee(call.actor(), each))
                         .toList());
+    }
+
+    /** Staff can repeat a request after they have lost their rights. */
+    private static boolean maySee(Actor caller, Reservations.Detail detail) {
+        return detail.isVisibleTo(caller)
+                || detail.reservation().party().guests().stream()
+                        .anyMatch(guest -> guest.user().equals(caller.user()));
     }
 
     /** The older commands carry no token, so it is checked just before. */

@@ -114,6 +114,38 @@ class ReservationChangesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void erasureHidesTheReasonsOfAListAndOfASeriesInTheLog() {
+        String series = "{'user':'%d','weeks':2,'reason':'Tutoring','reservations':"
+                + "[{'seat_id':3,'start_time':'%s','end_time':'%s'}]}";
+        JsonObject first = list(
+                        staff.ok("POST /v1/reservations:batchCreate", series.formatted(eve.id(), hour(9), hour(10))),
+                        "reservations")
+                .getFirst();
+        staff.ok(
+                CHANGE,
+                "{'reason':'Illness','changes':[{'reservation_id':%s,'cancel':true}]}".formatted(first.get("id")));
+        assertThat(staff.get("/v1/node/log").toString()).contains("Tutoring", "Illness");
+
+        staff.ok("POST /v1/users/" + eve.id() + ":erase", "{}");
+
+        assertThat(staff.get("/v1/node/log").toString()).doesNotContain("Tutoring", "Illness");
+    }
+
+    @Test
+    void retryByFormerStaffShowsNoPerson() {
+        JsonCalls dora = JsonCalls.student(node, "Dora");
+        String rights = "{'staff_of':{'role':'DESK','branches':['%s']}}";
+        staff.ok("PATCH /v1/users/" + dora.id(), rights.formatted("Main Library"));
+        String body = "{\"changes\":[{\"reservation_id\":%d,\"cancel\":true}]}".formatted(reserve(eve, 3, 9, 10));
+        var request = post(dora.request(PATH).header("Idempotency-Key", "one"), body);
+        assertThat(node.send(request).body()).contains("Eve");
+
+        staff.ok("PATCH /v1/users/" + dora.id(), rights.formatted("Science Library"));
+
+        assertThat(node.send(request).body()).doesNotContain("Eve");
+    }
+
+    @Test
     void retryIsAnsweredAsTheFirstTime() {
         String body = "{'changes':[{'reservation_id':%d,'cancel':true},{'reservation_id':%d,'cancel':true}]}"
                 .formatted(reserve(eve, 3, 9, 10), reserve(eve, 3, 11, 12))
