@@ -347,7 +347,9 @@ public enum Refusal {
     /** No seat can replace the reserved one. Reports the number of people that it must hold. */
     NO_SIMILAR_SEAT(Kind.EXISTS, "No similar seat or room is free", "people"),
     /** The reservation has no no-show to withdraw. Reports its status. */
-    NOT_A_NO_SHOW(Kind.PRECONDITION, "The reservation has no no-show: its status is %s");
+    NOT_A_NO_SHOW(Kind.PRECONDITION, "The reservation has no no-show: its status is %s"),
+    /** The host has invited a guest too often. Reports the guest, and when the next invitation is allowed. */
+    INVITED_TOO_OFTEN(Kind.EXHAUSTED, "This person was invited too often: %s");
 
     private final Kind kind;
     private final String text;

@@ -1,14 +1,18 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.model.Guest;
+import dlsms.core.model.Refusal;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.RateLimiter;
 import dlsms.service.Call;
-import dlsms.service.Failure;
 import dlsms.service.FailureException;
 import dlsms.service.Gateway;
+import dlsms.service.Inputs;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -17,7 +21,6 @@ import java.util.List;
  */
 final class InvitationLimit {
 
-    private static final String LIMIT_NAME = "invitationsMax";
     private static final int BURST_INVITATIONS_MAX = 10;
     private static final Duration REFILL_INTERVAL = Duration.ofHours(1);
     private static final int TRACKED_PAIRS_MAX = 100_000;
@@ -45,14 +48,28 @@ final class InvitationLimit {
         if (guests.isEmpty() || !call.actor().rights().isNone()) {
             return List.of();
         }
-        List<HostAndGuest> invitations =
-                gateway.read(call.withLocalRead(0), state -> limitedPairs(state, host, guests));
-        long waitMillis =
-                invitations.stream().mapToLong(limiter::waitMillis).max().orElse(0);
+        Inputs.check(Inputs.checkMayQueryUser(call, host));
+        return gateway.read(call.withLocalRead(0), state -> {
+            List<HostAndGuest> invitations = limitedPairs(state, host, guests);
+            invitations.stream()
+                    .max(Comparator.comparingLong(limiter::waitMillis))
+                    .ifPresent(invitation -> checkPair(state, invitation));
+            return invitations;
+        });
+    }
+
+    private void checkPair(LibraryState state, HostAndGuest invitation) {
+        long waitMillis = limiter.waitMillis(invitation);
         if (waitMillis > 0) {
-            throw new FailureException(new Failure.Busy(LIMIT_NAME, waitMillis));
+            Guest guest = invitation.guest();
+            String identifier = guest.enteredIdentifier(state.accounts().getOrPlaceholder(guest.user()))
+                    .orElse("");
+            // Rounded up, because people are shown whole minutes.
+            Instant possibleFrom =
+                    gateway.now().plusMillis(waitMillis).plusSeconds(60).truncatedTo(ChronoUnit.MINUTES);
+            throw new FailureException(
+                    Refusal.INVITED_TOO_OFTEN.rejected("guest", identifier).retryableFrom(possibleFrom));
         }
-        return invitations;
     }
 
     /** Counts the invitations of the call's last write, unless an earlier attempt has made them. */

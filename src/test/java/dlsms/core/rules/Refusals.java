@@ -65,6 +65,7 @@ public final class Refusals {
             case NO_SIMILAR_SEAT, TOO_FEW_PEOPLE, TOO_MANY_PEOPLE, TOO_FEW_GUESTS, NOT_CONFIRMED_YET ->
                 refusal.rejected(3);
             case GUEST_UNKNOWN -> refusal.rejected("guest", "S7");
+            case INVITED_TOO_OFTEN -> refusal.rejected("guest", "S7").retryableFrom(Instant.EPOCH);
             case PLACE_NAME_TAKEN -> refusal.rejected("place", "Great Hall");
             case GUEST_BUSY -> refusal.rejected(SLOT);
             case NOT_AWAITING_APPROVAL -> refusal.rejected(Reservation.Status.CANCELLED);

@@ -67,9 +67,12 @@ class GuestPrivacyTest {
     }
 
     private String request(String more) {
+        return "{" + seatAndTime() + "," + more + "}";
+    }
+
+    private String seatAndTime() {
         Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
-        return "{'seat_id':%d,'start_time':'%s','end_time':'%s',%s}"
-                .formatted(room, start, start.plusSeconds(3_600), more);
+        return "'seat_id':%d,'start_time':'%s','end_time':'%s'".formatted(room, start, start.plusSeconds(3_600));
     }
 
     private String invite(JsonCalls host, String... guests) {
@@ -236,12 +239,36 @@ class GuestPrivacyTest {
 
         assertThat(host.send("POST /v1/reservations", request("'guests':['victim']"))
                         .body())
-                .contains("invitationsMax");
+                .contains("INVITED_TOO_OFTEN", "victim", "possible_from_time");
         String meeting = invite(host, "friend");
-        assertThat(host.outcome(meeting + ":setParty", "{'guests':['victim']}")).isEqualTo("BUSY");
+        assertThat(host.outcome(meeting + ":setParty", "{'guests':['victim']}")).isEqualTo("INVITED_TOO_OFTEN");
         assertThat(host.outcome(meeting + ":setParty", "{'guests':['victim@example.org']}"))
                 .as("a refusal would reveal whose address it is")
                 .isEqualTo("OK");
+    }
+
+    @Test
+    void previewsReportTheLimitOnInvitationsWithoutUsingItUp() {
+        JsonCalls host = student(node, "planner");
+        JsonCalls stranger = student(node, "stranger");
+        account(node, "popular", "{'email':'popular@example.org'}");
+        String series = "{'user':%s,'guests':['%s'],'weeks':2,'reservations':[{" + seatAndTime() + "}]}";
+        String byId = series.formatted("'me'", "popular");
+        for (int round = 0; round < 10; round++) {
+            host.ok("POST /v1/reservations:preview", byId);
+            host.ok(invite(host, "popular") + ":cancel", "{}");
+        }
+
+        assertThat(List.of(
+                        host.outcome("POST /v1/reservations:preview", byId),
+                        host.outcome("POST /v1/reservations:batchCreate", byId),
+                        host.outcome("POST /v1/reservations", request("'guests':['popular'],'validate_only':true"))))
+                .containsOnly("INVITED_TOO_OFTEN");
+        assertThat(host.outcome("POST /v1/reservations:preview", series.formatted("'me'", "popular@example.org")))
+                .as("a refusal would reveal whose address it is")
+                .isEqualTo("OK");
+        String asHost = series.formatted("'" + host.get("/v1/users/me").get("id") + "'", "popular");
+        assertThat(stranger.outcome("POST /v1/reservations:preview", asHost)).isEqualTo("NOT_ALLOWED");
     }
 
     @Test

@@ -36,7 +36,6 @@ const limitKeySuffixes = {
   emailCodesMax: 'code',
   wrongEmailCodesMax: 'code',
   wrongScreenCodesMax: 'screen',
-  invitationsMax: 'invitations',
   mailServer: 'mail',
   testNotificationsMax: 'tests',
   'disk-reserve': 'fault',
