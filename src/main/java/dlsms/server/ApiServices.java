@@ -37,6 +37,7 @@ import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.ReservationApi;
 import dlsms.feature.reservations.ReservationChangeApi;
 import dlsms.feature.reservations.RoomApi;
+import dlsms.feature.reservations.SuggestionApi;
 import dlsms.feature.reservations.WaitlistApi;
 import dlsms.feature.seats.PictureApi;
 import dlsms.feature.seats.Pictures;
@@ -106,6 +107,7 @@ public record ApiServices(
                 new ReservationApi(
                         gateway, useCases.reservations(), useCases.rooms(), useCases.calendars(), access.accounts()),
                 new ReservationChangeApi(new ChangeLists(gateway, useCases.reservations()), channels),
+                new SuggestionApi(gateway, useCases.reservations()),
                 new RoomApi(useCases.rooms(), useCases.reservations(), access.accounts()),
                 new DailyDrawApi(new DailyDraws(gateway), useCases.rooms(), access.accounts()),
                 new LoanApi(useCases.loans(), access.accounts(), channels),

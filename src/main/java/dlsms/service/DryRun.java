@@ -39,7 +39,7 @@ public record DryRun(LibraryCommand command, Optional<Failure> refusal, Optional
         return firstRefusal.orElseThrow();
     }
 
-    private static DryRun of(LibraryRules rules, LibraryState state, Actor actor, Instant now, LibraryCommand command) {
+    public static DryRun of(LibraryRules rules, LibraryState state, Actor actor, Instant now, LibraryCommand command) {
         Optional<Failure> levelRefusal = Failure.UpgradeUnderWay.check(state.level(), command.requiredLevel());
         if (levelRefusal.isPresent()) {
             return new DryRun(command, levelRefusal, Optional.empty());

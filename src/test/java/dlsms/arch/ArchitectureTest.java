@@ -136,6 +136,8 @@ class ArchitectureTest {
             "Preconditions",
             "BookingRuleChecks",
             "SlotRules",
+            "EndChoices",
+            "MatchingFreeSeats",
             "DoorAccess",
             "DisplacedRequests",
             "HoursChange",

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import * as place from '/student/state/place.js';
 import * as selection from '/student/state/selection.js';
-import { extensionEnds, latestEnd, quotaLimit, seatCountLimit } from '/shared/domain/booking-times.js';
+import { latestEnd } from '/shared/domain/booking-times.js';
 import { daysAfter, possibleEnds } from '/shared/domain/slots.js';
 import {
   canReserve,
@@ -97,36 +97,6 @@ test('a reservation ends with one of the back-to-back slots, also after midnight
   assert.deepEqual(possibleEnds(rules, at('04T01:00')), [+at('04T02:00')]);
   assert.deepEqual(possibleEnds(rules, at('04T16:00')), []);
   assert.equal(possibleEnds({}, at('04T09:00')), undefined);
-});
-
-test('an extension ends on a quarter hour, a step or a slot, within the limits', () => {
-  const ends = (rules, { closing = '04T22:00', freeUntil = '04T22:00', isCheckedIn = true } = {}) =>
-    extensionEnds({ start: at('04T10:00'), end: at('04T12:00'), isCheckedIn }, rules, +at(closing), +at(freeUntil))
-      .map(isoTime)
-      .join(' ');
-  assert.equal(ends({ minutes_min: 60 }, { freeUntil: '04T12:40' }), '12:15 12:30 12:40');
-  assert.equal(ends({}, { closing: '04T12:30' }), '12:15 12:30');
-  assert.equal(ends({}, { freeUntil: '04T12:00' }), '');
-  assert.equal(ends({ minutes_max: 135, extra_minutes: 15 }), '12:15 12:30');
-  assert.equal(ends({ minutes_max: 135, extra_minutes: 15 }, { isCheckedIn: false }), '12:15');
-  assert.equal(ends({ length_step_minutes: 40, minutes_max: 220 }), '12:40 13:20');
-  assert.equal(ends({ slots: '08:00-12:00, 12:00-16:00, 16:00-20:00' }, { closing: '04T19:00' }), '16:00 19:00');
-});
-
-test('what is left of a quota limits an extension only until midnight', () => {
-  const limit = (end, minutesLeft) => quotaLimit(at(end), minutesLeft, at('04T10:00'));
-  assert.equal(limit('04T12:00', 55), +at('04T12:55'));
-  assert.equal(limit('04T12:00', Infinity), Infinity);
-  assert.equal(limit('04T23:00', 60), Infinity);
-  assert.equal(limit('05T12:00', 0), Infinity);
-});
-
-test('an extension ends when the user would have too many seats', () => {
-  const others = [period('04T09:00', '04T12:00'), period('04T14:00', '04T16:00'), period('04T15:00', '04T17:00')];
-  assert.deepEqual(
-    [0, 1, 2].map((othersMax) => seatCountLimit(at('04T12:00'), others, othersMax)),
-    [+at('04T14:00'), +at('04T15:00'), Infinity],
-  );
 });
 
 for (const [start, end] of [

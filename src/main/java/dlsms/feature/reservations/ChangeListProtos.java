@@ -111,7 +111,11 @@ final class ChangeListProtos {
     }
 
     private static ChangeObstacle of(Outcome.Rejected refusal) {
-        Problem problem = Problem.of(new Failure.Rejected(refusal));
+        return of(new Failure.Rejected(refusal));
+    }
+
+    static ChangeObstacle of(Failure failure) {
+        Problem problem = Problem.of(failure);
         return ChangeObstacle.newBuilder()
                 .setReason(problem.reason())
                 .setText(problem.text())

@@ -27,6 +27,7 @@ import dlsms.wire.v1.ReservationChangesProto;
 import dlsms.wire.v1.Reservations;
 import dlsms.wire.v1.RoomsProto;
 import dlsms.wire.v1.Seats;
+import dlsms.wire.v1.SuggestionsProto;
 import dlsms.wire.v1.TermsProto;
 import dlsms.wire.v1.TextsProto;
 import dlsms.wire.v1.Waitlist;
@@ -46,6 +47,7 @@ public final class PublicApi {
                 Seats.getDescriptor(),
                 Reservations.getDescriptor(),
                 ReservationChangesProto.getDescriptor(),
+                SuggestionsProto.getDescriptor(),
                 RoomsProto.getDescriptor(),
                 LoansProto.getDescriptor(),
                 AllocationsProto.getDescriptor(),

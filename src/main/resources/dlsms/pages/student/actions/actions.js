@@ -255,7 +255,8 @@ export function moveTo(oldReservation, seat, times) {
     times
     && alternativeOfferHandler({
       wanted: { seat_id: seat.id, ...times },
-      old: oldReservation,
+      old: [oldReservation],
+      isMove: true,
       until: (end) => ({
         text: say('change.to', { when: formatPeriod(times.start_time, end) }),
         act: () => moveTo(oldReservation, seat, { ...times, end_time: end }),
@@ -480,15 +481,13 @@ export function findSeatAfter(reservation, until) {
 /**
  * @param {Reservation[]} group reservations for the same time
  * @param {Date} end
- * @param {Date[]} offeredEnds the ends among which to look for an earlier one after a refusal
  * @returns {Promise<void>}
  */
-export function changeEnd(group, end, offeredEnds = []) {
+export function changeEnd(group, end) {
   const [oldReservation] = group;
   const onRefusal = alternativeOfferHandler({
     wanted: { seat_id: oldReservation.seat_id, start_time: parseTime(oldReservation.start_time), end_time: end },
-    old: oldReservation,
-    ends: group.length > 1 ? [] : offeredEnds,
+    old: group,
     until: (earlierEnd) => ({
       text: say('mine.extend', {
         span: formatMinutes(Math.round((+earlierEnd - +parseTime(oldReservation.end_time)) / 60_000)),
@@ -508,15 +507,19 @@ export function changeEnd(group, end, offeredEnds = []) {
 }
 
 /**
- * Joins the waitlist for one seat, or for any seat of the area.
+ * Joins the waitlist for one seat, or for any seat of the area that has the chosen features.
  *
  * @param {Date} from @param {Date} until @param {number} [seat]
  */
 export const joinWaitlist = (from, until, seat) =>
   act(async () => {
     const where = seat ? { seat_id: seat } : { branch: place.branch, area: place.area };
-    const entry = await post('/v1/waitlist', { ...where, desired_time: from, desired_end_time: until });
-    return showWaiting(entry, say('waiting.said'));
+    const features = seat ? [] : [...selection.features].filter((each) => each !== 'favourite');
+    const anySeat = { start_time: from, end_time: until, preferences: [{ ...where, features }], join_waitlist: true };
+    const { waitlist_entry: entry, reservations } = features.length
+      ? await post('/v1/reservations:any', anySeat)
+      : { waitlist_entry: await post('/v1/waitlist', { ...where, desired_time: from, desired_end_time: until }) };
+    return entry ? showWaiting(entry, say('waiting.said')) : showReserved(reservations);
   }, true);
 
 /**

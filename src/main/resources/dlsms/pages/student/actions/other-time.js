@@ -2,28 +2,27 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
-import { dayMillis, parseTime } from '../../shared/base/times.js';
-import { overlaps, isTaken } from '../../shared/domain/availability.js';
-import { elapsedMillisMax } from '../../shared/domain/slots.js';
+import { parseTime } from '../../shared/base/times.js';
+import { isTaken } from '../../shared/domain/availability.js';
 import * as feedback from '../state/feedback.js';
 import { currentSelection } from '../state/refusal.js';
 import { show } from '../state/render.js';
-import { endChoices, laterStartAction, rulesForStart } from '../state/requested-period.js';
+import { endChoices, laterStartAction } from '../state/requested-period.js';
 import * as route from '../state/route.js';
 import { afterAction } from './attempt.js';
 
+/** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('../state/types.js').Wanted} Wanted */
 /** @typedef {{text: string, act: () => void}} WayOut */
 /**
  * @typedef {object} Request
  * @property {Wanted & Partial<import('../state/types.js').People>} wanted
- * @property {import('../state/types.js').Reservation} [old] the reservation that is being changed or extended
- * @property {Date[]} [ends] the earlier ends to consider, in order; by default those of the time sheet
+ * @property {Reservation[]} [old] the reservations that are being moved or extended
+ * @property {boolean} [isMove]
+ * @property {Date[]} [ends] the earlier ends to consider for a new reservation; by default those of the time sheet
  * @property {(end: Date) => WayOut} until returns the offer for an earlier end
  * @property {(refusal: Problem) => WayOut | undefined} [otherwise] returns the offer if no earlier end works
  */
-
-const minute = 60_000;
 
 /** The refusals that an earlier end time may avoid. */
 const endDependentRefusals = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED_THEN|LONGER_THAN_ALLOWED)$/;
@@ -51,7 +50,7 @@ export function alternativeOfferHandler(request) {
 async function offerAlternative(refusal, request, fingerprint) {
   const end =
     endDependentRefusals.test(refusal.reason) || (request.old && isTaken(refusal))
-      ? await findLatestEnd(refusal, request)
+      ? await findLatestEnd(request)
       : undefined;
   if (feedback.notice !== refusal.message || fingerprint !== currentSelection()) {
     return;
@@ -78,62 +77,39 @@ const nextQuotaPeriodOffer = ({ reason, details }) =>
     : undefined;
 
 /**
- * Finds the latest accepted end time by binary search, because only the server knows how much of a quota is left.
- * @param {Problem} refusal @param {Request} request
+ * Asks for the later ends of reservations or, with `move`, for the ends at another seat or start.
+ * @param {Reservation[]} group @param {Wanted} [move]
+ * @returns {Promise<{ends: Date[], refusal?: import('../state/types.js').Schemas['ChangeObstacle']}>}
  */
-async function findLatestEnd(refusal, { wanted: requestedStay, old: oldReservation, ends: candidateEnds }) {
-  const { start_time: from, end_time: until } = requestedStay;
+export async function possibleEnds([{ id }, ...others], move) {
+  const query = move
+    ? `seat_id=${move.seat_id}&start_time=${move.start_time.toISOString()}`
+    : others.map((each) => `further_reservation_ids=${each.id}`).join('&');
+  const { end_times: ends, refusal } = await ask(`/v1/reservations/${id}/possibleEnds?${query}`);
+  return { ends: ends.map(parseTime), refusal };
+}
+
+/** Returns the latest end before the refused one that the server would accept. @param {Request} request */
+async function findLatestEnd({ wanted, old: group, isMove, ends: candidateEnds }) {
+  const { start_time: from, end_time: until } = wanted;
+  if (group) {
+    const { ends } = await possibleEnds(group, isMove ? wanted : undefined);
+    const end = ends.filter((each) => each < until).pop();
+    const [{ seat_id: seat, start_time: start, end_time: oldEnd }] = group;
+    const isUnchanged = seat === wanted.seat_id && +parseTime(start) === +from && +parseTime(oldEnd) === Number(end);
+    return isUnchanged ? undefined : end;
+  }
   const ends = (candidateEnds ?? endChoices({ from, until, closing: until })).filter((end) => end < until);
   let [lastAllowedIndex, firstRefusedIndex] = [-1, ends.length];
   while (firstRefusedIndex - lastAllowedIndex > 1) {
     const middle = Math.floor((lastAllowedIndex + firstRefusedIndex) / 2);
-    const shorterRequest = { ...requestedStay, end_time: ends[middle] };
-    if (await (oldReservation ? mayChange(oldReservation, shorterRequest, refusal) : isAllowed(shorterRequest))) {
+    if (await isAllowed({ ...wanted, end_time: ends[middle] })) {
       lastAllowedIndex = middle;
     } else {
       firstRefusedIndex = middle;
     }
   }
-  const isUnchanged =
-    oldReservation
-    && oldReservation.seat_id === requestedStay.seat_id
-    && +parseTime(oldReservation.start_time) === +from
-    && +parseTime(oldReservation.end_time) === +ends[lastAllowedIndex];
-  return isUnchanged ? undefined : ends[lastAllowedIndex];
-}
-
-/**
- * Predicts whether the server would accept changing `oldReservation` to `requestedStay`, a shortened version of the
- * change that was just refused. The API can validate new reservations but not changes. To check a quota, this function
- * therefore validates only the added time, as if it were a new reservation.
- * @param {import('../state/types.js').Reservation} oldReservation
- * @param {Wanted} requestedStay
- * @param {Problem} refusal
- */
-function mayChange(oldReservation, requestedStay, { reason, details }) {
-  const [start, end] = [+requestedStay.start_time, +requestedStay.end_time];
-  if (!quotaRefusals.test(reason)) {
-    return (
-      end
-      <= (details.start_time
-        ? +parseTime(details.start_time) - Number(details.gap_minutes ?? 0) * minute
-        : start + elapsedMillisMax(rulesForStart(new Date(start)), new Date(start), Number(details.minutes_max ?? 0)))
-    );
-  }
-  // Estimate whether the old reservation starts within the quota's period, and so already counts towards the quota. The
-  // refusal gives only the period's end, so assume that the period lasts one day for a daily quota and seven days for
-  // any other.
-  const millisUntilRenewal = +parseTime(details.possible_from_time) - +parseTime(oldReservation.start_time);
-  const isCounted = millisUntilRenewal > 0 && millisUntilRenewal <= (reason.startsWith('DAY') ? 1 : 7) * dayMillis;
-  const addedMillis =
-    end - start - (isCounted ? +parseTime(oldReservation.end_time) - +parseTime(oldReservation.start_time) : 0);
-  const from = overlaps(oldReservation, new Date(start), new Date(start + addedMillis))
-    ? +parseTime(oldReservation.end_time)
-    : start;
-  return (
-    addedMillis <= 0
-    || isAllowed({ ...requestedStay, start_time: new Date(from), end_time: new Date(from + addedMillis) })
-  );
+  return ends[lastAllowedIndex];
 }
 
 /** @param {Wanted} requestedStay */

@@ -59,7 +59,7 @@ export const isInView = ({ branch, area }) => branch === place.branch && area ==
  * Returns when one of the seats is next taken after a reservation. Only the server knows what a seat's list omits.
  * @param {import('../state/types.js').Seat[]} seats @param {Date} end
  */
-export const freeUntil = (seats, end) =>
+const freeUntil = (seats, end) =>
   Math.min(
     ...seats
       .flatMap((seat) => takenPeriods({ ...seat, more_taken_from: undefined }, mine.reservations))

@@ -2,25 +2,18 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
-import { formatEnd, formatPeriod, isoDate, libraryNow, parseTime } from '../../shared/base/times.js';
+import { formatEnd, formatPeriod } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { nextClosing } from '../../shared/domain/availability.js';
-import { extensionEnds, quotaLimit, seatCountLimit } from '../../shared/domain/booking-times.js';
-import { daysAfter } from '../../shared/domain/slots.js';
 import { withWholePeriods } from '../../shared/ui/periods.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { changeEnd, findSeatAfter, reportProblem } from '../actions/actions.js';
-import { rulesAt } from '../state/load.js';
+import { possibleEnds } from '../actions/other-time.js';
 import * as mine from '../state/mine.js';
 import { groupTextValues } from '../state/names.js';
-import { branchPath } from '../state/overview.js';
-import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
 import { refusalSlot } from '../state/refusal.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
-import * as session from '../state/session.js';
-import { freeUntil } from './choices.js';
 import { toggleCard } from './rows.js';
 import { groupOf, timesOf } from './stay.js';
 
@@ -79,49 +72,16 @@ const readOptions = createReader((subject) =>
   loadOptions(groupOf(/** @type {Reservation} */ (mine.reservations.find(({ id }) => id === parseInt(subject))))),
 );
 
-/**
- * The reservation may be in any branch and on any day, so the opening hours of the selected area don't help.
- * @param {Reservation[]} group
- * @returns {Promise<Options>}
- */
+/** @param {Reservation[]} group @returns {Promise<Options>} */
 async function loadOptions(group) {
   const [reservation] = group;
-  const [start, end] = [reservation.stay_start_time ?? reservation.start_time, reservation.end_time].map(parseTime);
-  const query = new URLSearchParams({ from_date: daysAfter(isoDate(end), -2), day_count: '5', area: reservation.area });
-  const [answer, { days }, ...seats] = await Promise.all([
+  const [answer, { ends, refusal }] = await Promise.all([
     ask(`/v1/seats/${reservation.seat_id}/actions`),
-    ask(`${branchPath(reservation.branch)}/openDays?${query}`),
-    ...group.map(({ seat_id: id }) => place.live?.seats.get(id) ?? ask(`/v1/seats/${id}`)),
+    possibleEnds(group),
   ]);
-  const openPeriods = days.flatMap((/** @type {Schemas['OpenDay']} */ day) => day.open_periods);
-  return {
-    actions: answer.reservation_id === reservation.id ? answer.actions : [],
-    ends: extensionEnds(
-      { start, end, isCheckedIn: reservation.status === 'CHECKED_IN' },
-      rulesAt(reservation),
-      +nextClosing(openPeriods, end),
-      Math.min(freeUntil(seats, end), personalLimit(group, answer.time_quotas)),
-    ),
-  };
-}
-
-/**
- * Returns the latest end that the user's quotas and other seats allow, as far as the page can tell.
- * @param {Reservation[]} group
- * @param {Schemas['TimeQuota'][]} quotas
- */
-function personalLimit(group, quotas) {
-  const [reservation] = group;
-  const rules = rulesAt(reservation);
-  const end = parseTime(reservation.end_time);
-  const isExempt = reservation.uncounted && rules.sitting_down_is_free;
-  const minutesLeft = isExempt ? Infinity : Math.min(...quotas.map((each) => each.minutes_left));
-  const seatsMax = (session.user?.role === 'STUDENT' && rules.seats_at_a_time_max) || Infinity;
-  const others = mine.reservations.filter((each) => !group.some(({ id }) => id === each.id));
-  return Math.min(
-    quotaLimit(end, minutesLeft / group.length, libraryNow()),
-    seatCountLimit(end, others, seatsMax - group.length),
-  );
+  /** @type {SeatAction[]} */
+  const actions = answer.reservation_id === reservation.id ? answer.actions : [];
+  return { actions: [{ kind: 'EXTEND', allowed: !refusal, ...refusal }, ...actions], ends };
 }
 
 /**
@@ -185,7 +145,7 @@ function endButtons(group, options) {
       <button @click=${() => findSeatAfter(group[0], new Date(+end + 3.6e6))}>${say('mine.find')}</button>`
     : html`<div class="ends">${options.ends.map(
         (each) => html`
-      <button value=${+each} @click=${() => changeEnd(group, each, options.ends)}>${formatEnd(each, end)}</button>`,
+      <button value=${+each} @click=${() => changeEnd(group, each)}>${formatEnd(each, end)}</button>`,
       )}</div>`;
 }
 

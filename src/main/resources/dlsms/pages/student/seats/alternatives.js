@@ -2,17 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { formatEnd, isoDate } from '../../shared/base/times.js';
+import { formatEnd } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import {
-  textContext,
-  isReported,
-  isRoom,
-  availability,
-  areAllClosed,
-  nextClosing,
-} from '../../shared/domain/availability.js';
-import { isWalkInOnly, daysAfter } from '../../shared/domain/slots.js';
+import { textContext, isReported, isRoom, availability, areAllClosed } from '../../shared/domain/availability.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { reserve, joinWaitlist } from '../actions/actions.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { asksForPeople } from '../reservations/party.js';
@@ -125,47 +118,43 @@ export const areSeatsClosed = (seats, at) =>
     at,
   );
 
-/** Reads the opening periods of other areas. The subject is a list of addresses. */
-const readOpenPeriods = createReader((subject) =>
-  Promise.all(
-    subject.split(' ').map(async (path) => {
-      /** @type {{days: import('../state/types.js').Schemas['BookingDay'][]}} */
-      const { days } = await ask(path);
-      return days.flatMap((day) => day.open_periods);
-    }),
-  ),
-);
+/** The exact start of the latest question. It is not part of the subject, because "now" moves on. */
+let askedStart = new Date();
 
-/** Returns those of the areas that are open for the whole period. @param {string[]} areas @param {Wish} wish */
-function openAreas(areas, { from, until }) {
-  const path = `${branchPath(place.branch)}/bookingDays?from_date=${daysAfter(isoDate(from), -1)}&day_count=3`;
-  const subject = areas.map((area) => `${path}&area=${encodeURIComponent(area)}`).join(' ');
-  const periods = subject ? readOpenPeriods({ subject, version: place.rules }).value : [];
-  return areas.filter((_, at) => periods && nextClosing(periods[at], from) >= until);
-}
+const readPossibleAreas = createReader(async (path) => {
+  /** @type {{areas: import('../state/types.js').Schemas['PossibleArea'][]}} */
+  const { areas } = await ask(`${path}&start_time=${askedStart.toISOString()}`);
+  return areas;
+});
 
 /**
- * Suggests the open area with the most free seats.
+ * Suggests the area with the most suitable seats. The server is asked only if another area has a free seat at all, and
+ * again when such areas change.
  * @param {Wish} wish
  */
 function otherAreaSuggestion(wish) {
-  /** @type {Map<string, number>} */
-  const freeCountByArea = new Map();
-  for (const seat of place.live?.seats.values() ?? []) {
-    if (
-      seat.area !== place.area
-      && !isReported(seat, wish.from)
-      && availability(seat, wish, mine.reservations).kind === 'free'
-    ) {
-      freeCountByArea.set(seat.area, (freeCountByArea.get(seat.area) ?? 0) + 1);
-    }
+  const areasWithFreeSeats = new Set(
+    [...(place.live?.seats.values() ?? [])]
+      .filter((seat) => seat.area !== place.area && availability(seat, wish, mine.reservations).kind === 'free')
+      .map((seat) => seat.area),
+  );
+  if (!areasWithFreeSeats.size || selection.features.has('favourite')) {
+    return nothing;
   }
-  const areas = openAreas([...freeCountByArea.keys()].sort(), wish);
-  const [area, freeCount] =
-    [...freeCountByArea].sort((one, other) => other[1] - one[1]).find(([id]) => areas.includes(id)) ?? [];
-  return area && freeCount
-    ? html`<button @click=${() => watchArea(area)}>
-    ${sayCount('seats.there', freeCount, { area: areaName(area) })}</button>`
+  const query = new URLSearchParams([
+    ['end_time', wish.until.toISOString()],
+    ['together', String(selection.together)],
+    ['moved_reservation_id', String(selection.changing?.id ?? 0)],
+    ...[...selection.features].map((each) => ['features', each]),
+  ]);
+  askedStart = wish.from;
+  const best = readPossibleAreas({
+    subject: `${branchPath(place.branch)}/possibleAreas?${query}`,
+    version: [selection.start, ...areasWithFreeSeats].join(),
+  }).value?.find(({ area }) => areasWithFreeSeats.has(area));
+  return best
+    ? html`<button @click=${() => watchArea(best.area)}>
+    ${sayCount('seats.there', best.free_count, { area: areaName(best.area) })}</button>`
     : nothing;
 }
 
@@ -186,7 +175,7 @@ export const noFreeSeatView = (wish, seats, offersAreas) => html`
     )}
     ${offersAreas ? otherAreaSuggestion(wish) : nothing}
     ${
-      mine.waiting.length || areSeatsClosed(seats, wish.from)
+      mine.waiting.length || areSeatsClosed(seats, wish.from) || !seats.some((each) => each.fits)
         ? nothing
         : html`
       <button class="wait" @click=${() => joinWaitlist(wish.from, wish.until)}>
