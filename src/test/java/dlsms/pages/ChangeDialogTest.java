@@ -93,6 +93,19 @@ class ChangeDialogTest {
     }
 
     @Test
+    void startTwelveHoursTooEarlyGetsAWarningWithoutAnyRule() {
+        reserveAndOpen("Petra Lind", seatJ7, at(20, "20:00"), at(20, "21:00"));
+        staff.ok("POST /v1/bookingRules:set", "{'branch':'Law Library'}");
+        try {
+            browser.set("dialog [name=from]", "08:00");
+
+            browser.await("dialog .warning", "It would last 13");
+        } finally {
+            staff.ok("POST /v1/bookingRules:set", "{'branch':'Law Library','minutes_max':240}");
+        }
+    }
+
+    @Test
     void changeWithUnreadWarningsIsMadeOnlyAtTheSecondPress() {
         int user = reserveAndOpen("Olga Brandt", seatJ7, at(4, "18:00"), at(4, "20:00"));
 

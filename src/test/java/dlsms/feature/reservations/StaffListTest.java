@@ -196,6 +196,27 @@ class StaffListTest {
     }
 
     @Test
+    void previewCountsWhoIsCheckedInAndTheDialogOmitsWhatWasMoved() {
+        openLibraries(2);
+        int seated = reserve("mira", 1, 0, 8);
+        staff.ok("POST /v1/reservations/" + reserve("mira", 2, 1, 8) + ":move", "{'seat_id':3}");
+        goTo(8);
+        staff.ok("POST /v1/reservations/" + seated + ":checkIn", "{}");
+        Librarian.signIn(node, browser);
+        browser.pressText("List");
+        choosePerson("Novak", 2);
+        browser.press("[name=all]");
+
+        browser.pressText("Cancel 2 reservations…");
+
+        browser.await(".list-preview", "1 of them is checked in now.");
+        browser.pressText("Back");
+        browser.fill("#find", "Mira Novak" + Keys.ENTER);
+        browser.await("dialog .seats-of", "C2");
+        assertThat(browser.texts("dialog .seats-of").toString()).doesNotContainIgnoringCase("cancelled");
+    }
+
+    @Test
     void totalsTicksAndTheFileCoverAllPages() {
         openLibraries(120);
         IntStream.range(0, 120).forEach(n -> reserve("P" + n, 1 + n, 0, 10));

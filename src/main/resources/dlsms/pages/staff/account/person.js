@@ -142,7 +142,8 @@ export function openPerson(user, matchDescription) {
 async function reservationsOf(user) {
   const [own, invitationResponse] = await Promise.all([ownReservations(user), ask(`/v1/users/${user.id}/invitations`)]);
   const isConfirmed = (/** @type {Reservation} */ each) => each.party?.guests[0]?.answer === 'CONFIRMED';
-  return [...own, ...invitationResponse.reservations.filter(isConfirmed)];
+  const isReplaced = (/** @type {Reservation} */ each) => each.continued && each.status === 'CANCELLED';
+  return [...own.filter((each) => !isReplaced(each)), ...invitationResponse.reservations.filter(isConfirmed)];
 }
 
 /** @param {User} user @returns {Promise<Reservation[]>} */

@@ -132,10 +132,12 @@ class ListChange {
     const allowed = lines.filter(({ entry }) => entry.allowed);
     const named = this.kind === 'move' || !this.isOnePerson ? allowed : [];
     const refused = lines.filter(({ entry }) => !entry.allowed);
+    const seatedCount = allowed.filter(({ row }) => row.status === 'CHECKED_IN').length;
     /** @param {string} title @param {typeof lines} listed */
     const group = (title, listed) => html`<p><b>${title}</b></p>
       ${listed.length ? html`<ul>${listed.map(({ entry, row }) => this.line(entry, row))}</ul>` : nothing}`;
     return html`
+      ${seatedCount ? html`<p class="warning">${sayCount('list.checked-in', seatedCount)}</p>` : nothing}
       ${refused.length ? group(sayCount('list.stay', refused.length), refused) : nothing}
       ${allowed.length ? group(sayCount(`list.can-${this.kind}`, allowed.length), named) : nothing}`;
   }

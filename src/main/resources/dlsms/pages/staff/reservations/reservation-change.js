@@ -46,6 +46,9 @@ import { reasonForCut, typedReason } from './initiator.js';
 const debounceMillis = 250;
 const minute = 60_000;
 
+/** A stay that grows by more than this has probably had AM and PM confused. */
+const usualGrowthMillisMax = 8 * 60 * minute;
+
 /** Returns the library that the desk shows. @returns {Library} */
 export const deskLibrary = () => ({ zone: currentZone(), seats: branchSeats });
 
@@ -176,11 +179,14 @@ export class ReservationChange {
       .map(({ reason }) => reason)
       .filter((reason) => !(reason === 'CLOSED' && preview.closing_time))
       .filter((reason) => !(reason === 'LONGER_THAN_ALLOWED' && minutesMax));
+    const growth = +end - +(this.hasBegun ? this.start : start) - (+this.end - +this.start);
     const place = anyPlaceName(preview.after);
     return inZone(this.library.zone, () =>
       [
         preview.closing_time && say('reschedule.closes', { place, time: formatClock(parseTime(preview.closing_time)) }),
-        isOvernight(start, end) && !isOvernight(this.start, this.end) && say('reschedule.overnight', { length }),
+        isOvernight(start, end) && !isOvernight(this.start, this.end)
+          ? say('reschedule.overnight', { length })
+          : growth > usualGrowthMillisMax && !minutesMax && say('reschedule.much-longer', { length }),
         minutesMax && say('reschedule.too-long', { length, max: formatMinutes(Number(minutesMax)) }),
         others.length && say('staff.overrides', { rules: overriddenText({ ...preview, overridden_reasons: others }) }),
       ].flatMap((each) => each || []),
