@@ -12,6 +12,11 @@ test('a suspension is told with the time at which it ends, and with its place', 
   assert.match(textOf('PAUSED_HERE', 'Loft'), /can’t reserve in Loft until .*11.*(14|2):30/);
 });
 
+test('a block is told with its end, if it has one', () => {
+  assert.match(textOf('BLOCKED'), /again from .*11.*2027/);
+  assert.doesNotMatch(noticeText({ kind: 'BLOCKED', reason: '' }, {}), /again/);
+});
+
 test('no notice promises what a block or another suspension can prevent', () => {
   for (const kind of ['PAUSED', 'PAUSED_HERE', 'PAUSE_LIFTED', 'UNBLOCKED', 'DRAW_STOPPED']) {
     assert.doesNotMatch(textOf(kind), /you can /i, kind);

@@ -2,6 +2,7 @@ package dlsms.feature.reservations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
@@ -10,7 +11,9 @@ import dlsms.tier.NeedsBrowser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,9 +74,48 @@ class CancelSeriesPageTest {
 
         browser.press(".undo .again");
 
-        browser.find("[role=alert]:not(:empty)");
+        browser.await("[role=alert]", "This worked for 6 of 7 reservations.");
         browser.find(".mine");
         assertThat(alice.reservations()).hasSize(6);
+    }
+
+    @Test
+    void undoWhoseResponseIsLostIsNotOfferedAgain() {
+        browser.pressText("Cancel all 7");
+        browser.await(".undo", "7 reservations cancelled");
+        browser.ask("""
+                const send = window.fetch;
+                window.fetch = async (path, request) => {
+                  const response = await send(path, request);
+                  if (request?.body?.includes('preview_token')) throw new TypeError('Failed to fetch');
+                  return response;
+                };
+                """);
+
+        browser.press(".undo .again");
+
+        browser.find(".mine");
+        browser.awaitNo("#app[aria-busy]");
+        browser.awaitNo(".undo");
+    }
+
+    @Test
+    void datesThatStaffMoveToAnotherSeatHaveANoticeOfTheirOwn() {
+        List<JsonObject> dates = alice.reservations();
+        String change = "{\"reservation_id\":%s,\"seat_id\":%d}";
+        String changes = IntStream.range(0, 3)
+                .mapToObj(at -> change.formatted(dates.get(at).get("id"), StudentFixture.FIRST_SEAT + 1 + at % 2))
+                .collect(Collectors.joining(","));
+        alice.staff("/v1/reservations:change", "{\"reason\":\"Works\",\"changes\":[%s]}".formatted(changes));
+
+        alice.open("/");
+        browser.press(".to-mine");
+
+        browser.await(".news", "Works");
+        assertThat(browser.texts(".news li"))
+                .filteredOn(text -> text.contains("Works"))
+                .extracting(text -> text.startsWith("2 reservations:"))
+                .containsExactlyInAnyOrder(true, false);
     }
 
     @Test

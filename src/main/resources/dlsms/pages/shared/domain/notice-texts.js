@@ -1,11 +1,22 @@
 /** Turns a notice into a sentence. */
 
 import { featureName } from './features.js';
-import { formatDatedPeriod, formatDayAndTime, formatShortDay, shownDeadline, parseTime } from '../base/times.js';
+import {
+  formatDatedPeriod,
+  formatDayAndTime,
+  formatFullDate,
+  formatShortDay,
+  shownDeadline,
+  parseTime,
+} from '../base/times.js';
 import { say } from '../base/words.js';
 import { suspensionText } from './suspensions.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
+
+/** @param {string | undefined} end */
+const blockText = (end) =>
+  end ? say('me.blocked-until', { day: formatFullDate(parseTime(end)) }) : say('news.blocked');
 
 /**
  * Names the seat that the library has given instead. A request that is still pending isn't the user's room yet.
@@ -86,7 +97,7 @@ export function noticeText(notice, seatValues) {
     case 'PAUSE_LIFTED':
       return say('news.suspension-lifted') + reasonSuffix;
     case 'BLOCKED':
-      return say('news.blocked') + reasonSuffix;
+      return blockText(notice.end_time) + reasonSuffix;
     case 'UNBLOCKED':
       return say('news.block-lifted') + reasonSuffix;
     case 'PASSWORD_SET':

@@ -22,7 +22,7 @@ import * as mine from '../state/mine.js';
 import { seatName, seatAndArea, seatTextValues, groupTextValues, areaName } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
-import { withProof } from '../state/proof.js';
+import { isDigitsFormShown, withProof } from '../state/proof.js';
 import { show } from '../state/render.js';
 import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
@@ -65,7 +65,7 @@ export const act = (work, showsResult = false) =>
       hasFailed = true;
       throw error;
     } finally {
-      if (isOutcomeKnown && feedback.undo === previousUndo) {
+      if (isOutcomeKnown && !isDigitsFormShown() && feedback.undo === previousUndo) {
         feedback.offerUndo(undefined);
       }
       if (hasFailed || !showsResult) {
@@ -393,13 +393,20 @@ async function changeAllowed(group, change, code) {
   const problems = preview.previews.flatMap(({ refusal }) => (refusal ? [obstacleProblem(refusal)] : []));
   const missingCode = problems.find(({ reason }) => reason.startsWith('CODE_'));
   const results = missingCode ? [] : await sendChanges(changes, preview.preview_token, { code });
-  if (problems.length) {
-    throw missingCode ?? problems[0];
+  const problem = missingCode ?? problems[0];
+  if (problem && results.length) {
+    problem.message = `${say('several.partly', { done: results.length, all: group.length })} ${problem.message}`;
+  }
+  if (problem) {
+    throw problem;
   }
   return results;
 }
 
-/** Nodes of 1.2 don't know lists of changes, and newer ones refuse them until the upgrade ends. @param {unknown} error */
+/**
+ * Nodes of 1.2 don't know lists of changes, and newer ones refuse them until the upgrade ends.
+ * @param {unknown} error
+ */
 function ignoreDuringUpgrade(error) {
   if (!(error instanceof Problem && (error.reason === 'UPGRADE_UNDER_WAY' || [404, 405].includes(error.status)))) {
     throw error;
@@ -461,7 +468,9 @@ function offerToUndoRelease(freed) {
   const text = freed.every((each) => each.start_time === freed[0].start_time)
     ? say('undo.given-back', groupTextValues(freed))
     : say('undo.cancelled', { count: freed.length });
-  feedback.offerUndo({ text, freed, act: () => undoAll(freed) });
+  const isRestored = (/** @type {Reservation} */ old) =>
+    mine.reservations.some((each) => each.id !== old.id && each.first_id === (old.first_id || old.id));
+  feedback.offerUndo({ text, freed, isDone: () => freed.some(isRestored), act: () => undoAll(freed) });
 }
 
 /** Undoes cancellations, check-outs or a move. @param {Reservation[]} freed */

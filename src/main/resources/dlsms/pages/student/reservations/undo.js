@@ -15,7 +15,7 @@ const isOfferedToWaitlist = ({ seat_id: seat, start_time: start, end_time: end }
 
 export function undoBar() {
   const undo = feedback.undo;
-  if (!undo || undo.freed.some((each) => parseTime(each.end_time) <= libraryNow())) {
+  if (!undo || undo.isDone?.() || undo.freed.some((each) => parseTime(each.end_time) <= libraryNow())) {
     return nothing;
   }
   const isSeatOffered = undo.freed.some(isOfferedToWaitlist);

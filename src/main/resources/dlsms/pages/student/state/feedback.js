@@ -3,7 +3,13 @@
 import { show } from './render.js';
 
 /** @typedef {{text: string, act: () => void}} Suggestion */
-/** @typedef {Suggestion & {freed: import('./types.js').Reservation[], isPossible?: () => boolean}} Undo */
+/**
+ * @typedef {object} UndoState
+ * @property {import('./types.js').Reservation[]} freed
+ * @property {() => boolean} [isPossible]
+ * @property {() => boolean} [isDone] true after an undo whose response was lost
+ */
+/** @typedef {Suggestion & UndoState} Undo */
 
 /** Whether an action is running. */
 export let isBusy = false;

@@ -34,11 +34,26 @@ export const proof = {
   asked: undefined,
 };
 
-/** Removes a screen's code from the URL and exchanges it for a ticket, or resumes a scan after sign-in. */
+// A camera app opens the screen's code in another tab.
+addEventListener('storage', ({ key }) => {
+  const ticket = key === latestScanKey && isDigitsFormShown() && validScanProof();
+  if (ticket) {
+    proof.asked?.send(ticket);
+  }
+});
+
+/**
+ * Removes a screen's code from the URL. The code completes the action that is waiting for one, or else is exchanged for
+ * a ticket. Also resumes a scan after sign-in.
+ */
 export function handleScanUrl() {
   const code = location.hash.match(/^#here\/(.+)$/)?.[1];
   const storedTicket = sessionStorage.getItem(pendingScanKey);
-  if (code) {
+  const waitingAction = isDigitsFormShown() ? proof.asked : undefined;
+  if (code && waitingAction) {
+    history.replaceState(null, '', `/#${route.tab}`);
+    queueMicrotask(() => waitingAction.send(code)); // after the navigation
+  } else if (code) {
     history.replaceState(null, '', '/#here');
     exchangeCode(code);
   } else if (!proof.scan && storedTicket && location.pathname === '/' && ['', '#here'].includes(location.hash)) {

@@ -174,10 +174,10 @@ export const currentNotices = () =>
     return isRelevant(notice, laterNotices) && !laterNotices.some((each) => subjectOf(each) === subjectOf(notice));
   });
 
-/** Groups the notices about reservations that one action has changed in the same way. @param {Notice[]} notices */
+/** Groups the notices about the dates at one seat that one action has changed. @param {Notice[]} notices */
 export function byAction(notices) {
-  const actionOf = (/** @type {Notice} */ { id, kind, reservation_id: stay, create_time: time }) =>
-    stay ? kind + time : id;
+  const actionOf = (/** @type {Notice} */ each) =>
+    each.reservation_id ? [each.kind, each.create_time, each.seat_id].join() : each.id;
   return [...new Set(notices.map(actionOf))].map((action) => notices.filter((each) => actionOf(each) === action));
 }
 
