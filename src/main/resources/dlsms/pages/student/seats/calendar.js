@@ -62,10 +62,19 @@ export function calendar({ date, choose, close }, timeSelects) {
   return html`
     ${monthHeader(month, date)}
     ${monthGrid(days, date, select)}
-    <div role="status">${!read ? notes(days, date) : read.problem ? failureView(read) : loading()}</div>
-    ${timeSelects}
-    <button class="main wide finish" @click=${close}>
-      ${datesText(isReservable ? 'show-free' : 'show-day', values)}</button>`;
+    ${read ? nothing : otherDaysNotes(days, date)}
+    <div class="chosen-day">
+      <div role="status">${
+        !read
+          ? notes(days.filter((day) => day.date === date && day.text))
+          : read.problem
+            ? failureView(read)
+            : loading()
+      }</div>
+      ${timeSelects}
+      <button class="main wide finish" @click=${close}>
+        ${datesText(isReservable ? 'show-free' : 'show-day', values)}</button>
+    </div>`;
 }
 
 /**
@@ -151,17 +160,22 @@ function moveFocus(event) {
 }
 
 /**
- * Explains the selected day, the closures that have a reason, and the first day of each other kind. The rest would
- * repeat these.
- * @param {Day[]} days @param {string} chosenDate
+ * Explains the closures that have a reason, and the first day of each other kind. The rest would repeat these.
+ * @param {Day[]} days @param {string} chosenDate has its own note
  */
-function notes(days, chosenDate) {
-  const explained = days.filter(
-    (day) =>
-      day.text
-      && (day.date === chosenDate
-        || (!day.isRegular && (day.kind === 'CLOSED' || day === days.find(({ kind }) => kind === day.kind)))),
+const otherDaysNotes = (days, chosenDate) =>
+  notes(
+    days.filter(
+      (day) =>
+        day.text
+        && day.date !== chosenDate
+        && !day.isRegular
+        && (day.kind === 'CLOSED' || day === days.find(({ kind }) => kind === day.kind)),
+    ),
   );
+
+/** @param {Day[]} explained */
+function notes(explained) {
   const line = (/** @type {string} */ text) =>
     html`<p><b>${dateList(explained.filter((day) => day.text === text))}</b> ${text}</p>`;
   return explained.length

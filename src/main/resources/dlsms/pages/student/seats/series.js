@@ -89,9 +89,14 @@ export function seriesSheet(series, close) {
         <button class="quiet close" aria-label=${say('seats.close')} @click=${close}>✕</button>
       </div>
       ${patternControls(possibleDates, dates[dates.length - 1], startText)}
-      <ul class="series-dates" tabindex="0" aria-label=${datesText('dates')}>
-        ${dates.map((date, at) => dateRow(date, startText(date), read.value?.[at]))}</ul>
-      ${read.problem ? failureView(read) : nothing}
+      ${
+        !read.problem
+          ? html`<ul class="series-dates" tabindex="0" aria-label=${datesText('dates')}>
+        ${dates.map((date, at) => dateRow(date, startText(date), read.value?.[at]))}</ul>`
+          : read.problem === feedback.notice
+            ? nothing // the refusal is shown below the sheet
+            : failureView(read)
+      }
       ${
         read.problem
           ? html`<button class="wide" @click=${close}>${say(people ? 'party.change' : 'seats.close')}</button>`
