@@ -95,6 +95,24 @@ class ChoosingDaysTest {
     }
 
     @Test
+    void chosenTimeOutlastsATapOnAClosedDay() {
+        close(3, "Stocktaking");
+        alice.signIn("/");
+        browser.press(".when");
+        StudentFixture.chooseDay(browser, today.plusDays(2));
+        browser.press("[name=start] option[value='%d']".formatted(at(2, "15:30").toEpochMilli()));
+
+        for (int daysAhead : List.of(3, 6, 4)) {
+            StudentFixture.chooseDay(browser, today.plusDays(daysAhead));
+        }
+
+        browser.press(".asks .main");
+        browser.press(".any .main");
+        browser.find(".mine");
+        assertThat(starts()).containsExactly(at(4, "15:30"));
+    }
+
+    @Test
     void calendarLoadsOnDemandAndAsksForNoDaysInTheRush() {
         setRules("'ahead_days_max':14");
         List<String> requests = node.recordRequests();

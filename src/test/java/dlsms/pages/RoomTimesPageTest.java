@@ -184,6 +184,24 @@ class RoomTimesPageTest {
     }
 
     @Test
+    void chosenDayAndFilterOutlastTheWayBackFromTheSignInPage() {
+        publish();
+        alice.open(PAGE);
+        browser.press(".days button:nth-child(2)");
+        browser.set(".filters select", "6");
+        browser.awaitNo("[data-seat='4']");
+        browser.press(link(3, 1, "08:00"));
+        browser.await(".sign-in", "Sign in to reserve");
+
+        browser.back();
+        browser.find(".days");
+        browser.awaitNavigation(() -> browser.ask("location.reload()")); // in case the browser has kept the page
+
+        browser.find(link(3, 1, "08:00"));
+        browser.awaitNo("[data-seat='4']");
+    }
+
+    @Test
     void signedInStudentSeesThatARoomIsClosedRatherThanReserved() {
         close(3, at(0, "14:00"), at(0, "16:00"));
         browser.resize(390, 844);

@@ -458,6 +458,30 @@ class StudentPageAccuracyTest {
     }
 
     @Test
+    void backClosesAReservationsSheetAndOnlyThenLeavesTheView() {
+        alice.signIn("/");
+        browser.press(".any .main");
+        browser.press(".dock .options");
+        browser.find(".lifted");
+        browser.back();
+        browser.awaitNo(".lifted");
+        browser.find(".dock .mine");
+
+        browser.press(".to-mine");
+        browser.press(".reads .options");
+        browser.find(".lifted");
+        browser.back();
+        browser.awaitNo(".lifted");
+        browser.find(".reads .options:focus");
+
+        browser.press(".reads .options");
+        browser.press(".dismiss");
+        browser.awaitNo(".lifted");
+        browser.back();
+        browser.find(".dock .mine");
+    }
+
+    @Test
     void reloadKeepsTheAreaOfAChosenDay() {
         alice.signIn("/");
         browser.press(".any .main");

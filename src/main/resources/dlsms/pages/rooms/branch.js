@@ -14,8 +14,11 @@ import { hasFreeTime, partsWithin, roomRows, wholeDay } from './day.js';
 
 export const roomsText = await loadTexts('rooms');
 
-/** @type {Map<string, Choice>} what the visitor has chosen in each branch */
-const choices = new Map();
+/**
+ * What the visitor has chosen in each branch. The history entry keeps it for the way back from the sign-in page.
+ * @type {Map<string, Choice>}
+ */
+const choices = new Map(history.state?.choices);
 
 /** @param {Branch} branch @param {() => void} show renders the page */
 export function branchContent(branch, show) {
@@ -31,6 +34,7 @@ export function branchContent(branch, show) {
   };
   const choose = (/** @type {Partial<Choice>} */ change) => {
     choices.set(branch.id, { ...choice, ...change });
+    history.replaceState({ choices: [...choices] }, '');
     show();
   };
   return html`

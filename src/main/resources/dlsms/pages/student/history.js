@@ -12,17 +12,18 @@ import * as session from './state/session.js';
 
 const timeKey = 'dlsms.chosen-time';
 
-/**
- * Whether the current history entry was added when a sheet opened. The entry remains if the user closes the sheet
- * without the Back button.
- */
-let isSheetEntry = Boolean(history.state?.isSheet);
+/** Returns the address of the current history entry if that was added when a sheet opened. */
+const currentSheetAddress = () => history.state?.isSheet && location.href;
+
+/** Its last value. The entry remains if the user closes the sheet without the Back button. */
+let sheetAddress = currentSheetAddress();
 
 /** The chosen time that was last written to session storage, as JSON. */
 let storedTime = '';
 
 const isSheetOpen = () =>
-  Boolean(session.user && route.tab === 'seats' && !route.desk && (selection.isPickingTime || selection.chosen));
+  document.querySelector('.lifted')
+  || (session.user && route.tab === 'seats' && !route.desk && (selection.isPickingTime || selection.chosen));
 
 const timeToStore = () => ({
   start: selection.start,
@@ -36,7 +37,7 @@ export function recordView() {
   if (isSheetOpen() && !history.state?.isSheet) {
     history.pushState({ isSheet: true }, '');
   }
-  isSheetEntry = Boolean(history.state?.isSheet);
+  sheetAddress = currentSheetAddress();
   const chosenTime = JSON.stringify(isPlanningAhead() && !selection.changing ? timeToStore() : null);
   if (chosenTime !== storedTime) {
     storedTime = chosenTime;
@@ -46,8 +47,8 @@ export function recordView() {
 
 /** Handles Back navigation from a sheet's history entry. Returns false for any other navigation. */
 export function leaveSheet() {
-  const hasLeftSheet = isSheetEntry && !history.state?.isSheet && location.pathname + location.hash === '/';
-  isSheetEntry = Boolean(history.state?.isSheet);
+  const hasLeftSheet = sheetAddress === location.href && !history.state?.isSheet;
+  sheetAddress = currentSheetAddress();
   if (hasLeftSheet && isSheetOpen()) {
     closeSheet();
     selection.clearSeat(); // close both sheets: browsers skip history entries added without a user gesture

@@ -34,20 +34,27 @@ import { selectValue } from './select-value.js';
 /** The default start time when the user switches to another day. */
 const defaultStartTime = '08:00';
 
+/** The start that the last chosen day got, and the time of day that was wanted. They differ on a closed day. */
+let lastChoice = { start: 0, wantedTime: defaultStartTime };
+
 /** Chooses a day, and keeps the time of day if it has that start. @param {string} date */
 function startOn(date) {
   const today = isoDate(libraryNow());
-  const preferredStart = toInstant(
-    date,
-    selection.start && isoDate(selection.start) !== today ? isoTime(selection.start) : defaultStartTime,
-  );
+  const wantedTime =
+    Number(selection.start) === lastChoice.start
+      ? lastChoice.wantedTime
+      : selection.start && isoDate(selection.start) !== today
+        ? isoTime(selection.start)
+        : defaultStartTime;
+  const preferredStart = toInstant(date, wantedTime);
   const starts = startChoices(date);
   // A day without starts gets a time that can't belong to the night before.
-  setStart(
+  const start =
     (date === today ? undefined : starts.find((each) => each >= preferredStart))
-      ?? starts[0]
-      ?? toInstant(date, date === today ? '23:59' : '12:00'),
-  );
+    ?? starts[0]
+    ?? toInstant(date, date === today ? '23:59' : '12:00');
+  lastChoice = { start: +start, wantedTime };
+  setStart(start);
 }
 
 /**
