@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.feature.loans.AllocationFixture;
+import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the waitlist on the pages of a library that has no rule for offers. */
 @NeedsBrowser
@@ -39,6 +45,30 @@ class WaitlistPageTest {
         browser.await(".mine h2", "Seat 38");
         browser.awaitNo(".offer");
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    /** Seat 1 is in another branch, whose changes the page doesn't receive. */
+    @ParameterizedTest
+    @ValueSource(ints = {FIRST_SEAT, 1})
+    void offerThatIsAcceptedElsewhereDisappears(int seat) {
+        alice.staff("/v1/bookingRules:set", "{\"branch\":\"Engineering Library\"}");
+        alice.staff("/v1/bookingRules:set", "{\"branch\":\"Main Library\"}");
+        alice.othersTake(seat, Duration.ofHours(2));
+        alice.staff("/v1/waitlist", "{\"user\":\"1\",\"seat_id\":" + seat + "}");
+        alice.staff("/v1/reservations/1:cancel", "{}");
+        // Turns off the reload that the page does every minute.
+        String script = "{ const set = setInterval; setInterval = (run, ms) => ms < 60000 ? set(run, ms) : 0; }";
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+        alice.signIn("/");
+        browser.await(".offer", "It isn’t held for you");
+        browser.awaitResponses();
+
+        Instant now = alice.node.testNode.clock.now();
+        String body = "{'seat_id':%d,'start_time':'%s','end_time':'%s'}".formatted(seat, now, now.plusSeconds(3_600));
+        new AllocationFixture(alice.node).by(WebNode.ALICE, "/v1/reservations", body);
+
+        browser.awaitNo(".offer");
+        browser.await(".mine h2", "Seat " + seat);
     }
 
     @Test

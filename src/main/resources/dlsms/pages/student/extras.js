@@ -3,6 +3,7 @@
 export { subscription } from './account/subscription.js';
 export { loansPage } from './loans/loans.js';
 export { emailPrompt, emailSettings } from './messages/email-address.js';
+export { scanTab as scanPage } from './presence/scan.js';
 export { myDataView } from './privacy/my-data.js';
 export { calendar } from './seats/calendar.js';
 export { drawPage } from './seats/draw-entry.js';

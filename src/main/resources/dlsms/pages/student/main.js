@@ -4,6 +4,7 @@ import { html, nothing, render } from '../lib/lit-html.js';
 import { Problem } from '../shared/api/api.js';
 import { handleSignInRedirect, watchSession } from '../shared/api/session.js';
 import { sayCount, say } from '../shared/base/words.js';
+import { hasOffer } from '../shared/domain/availability.js';
 import { lacksEmail } from '../shared/domain/message-topics.js';
 import { loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
@@ -15,7 +16,6 @@ import { settingsRead } from './messages/messages.js';
 import { syncPushSubscription } from './messages/phone.js';
 import { scannedSeatPage } from './presence/desk.js';
 import { digitsPage, arrivalPage } from './presence/here.js';
-import { scanTab } from './presence/scan.js';
 import { mySeatsTab } from './reservations/mine.js';
 import { isCheckInDue } from './reservations/stay.js';
 import { undoBar } from './reservations/undo.js';
@@ -51,13 +51,21 @@ const backgroundDelayMillis = 2_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
-const loansPage = () =>
+/** @param {'scan' | 'loans'} tab */
+const pageOnDemand = (tab) => () =>
   onDemand(
-    (views) => views.loansPage(),
-    (status) => html`<main class="reads"><h1>${say('nav.loans')}</h1>${status}</main>`,
+    (views) => views[`${tab}Page`](),
+    (status) => html`<main class="reads"><h1>${say(`nav.${tab}`)}</h1>${status}</main>`,
   );
 
-const pages = { seats: seatsTab, mine: mySeatsTab, scan: scanTab, me: accountTab, here: arrivalPage, loans: loansPage };
+const pages = {
+  seats: seatsTab,
+  mine: mySeatsTab,
+  scan: pageOnDemand('scan'),
+  me: accountTab,
+  here: arrivalPage,
+  loans: pageOnDemand('loans'),
+};
 
 const currentPage = () => (isDigitsFormShown() ? digitsPage() : route.desk ? scannedSeatPage() : pages[route.tab]());
 
@@ -204,17 +212,17 @@ const refresh = () => {
 };
 setInterval(refresh, minute);
 
-// The maximum number of polls (five minutes' worth) while the page shows an unanswered invitation. The host may be
-// waiting for the answer, and the server sends no event when a guest answers.
-const guestPollsMax = 50;
-let guestPollCount = 0;
-const isAwaitingGuests = () =>
-  route.tab === 'mine'
-  && !mine.cachedAt
-  && mine.reservations.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
+// The maximum number of polls (five minutes' worth) while the page shows something that may be answered elsewhere
+// without an event from the server: an invitation to a guest, or an offer in another branch.
+const pollsMax = 50;
+let pollCount = 0;
+const isAwaitingAnswer = () =>
+  (route.tab === 'mine'
+    && mine.reservations.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED')))
+  || mine.waiting.some((each) => hasOffer(each) && !place.live?.seats.has(each.available_seat_id));
 setInterval(() => {
-  guestPollCount = isAwaitingGuests() ? guestPollCount + 1 : 0;
-  if (guestPollCount && guestPollCount <= guestPollsMax) {
+  pollCount = !mine.cachedAt && isAwaitingAnswer() ? pollCount + 1 : 0;
+  if (pollCount && pollCount <= pollsMax) {
     refresh();
   }
 }, minute / 10);

@@ -15,8 +15,12 @@ import { readStored } from './storage.js';
 
 const storageKey = 'dlsms.language';
 
+/** Unlike the device's choice, the account's language is discarded with the session. */
+const accountStorageKey = 'dlsms.account-language';
+
 /** A website that embeds a page chooses its language in the address. */
-const chosenLanguage = new URLSearchParams(location.search).get('lang') || readStored('localStorage', storageKey);
+const deviceLanguage = new URLSearchParams(location.search).get('lang') || readStored('localStorage', storageKey);
+const chosenLanguage = deviceLanguage || readStored('localStorage', accountStorageKey);
 const preferredLanguagesMax = 10;
 
 /** The language that is chosen in the address or on this device, followed by the browser's languages. */
@@ -74,6 +78,19 @@ const importSection = (name) =>
 export const pageSections = Promise.all(
   ['student', 'refusals', ...(document.documentElement.dataset.texts?.split(' ') ?? [])].map(loadSection),
 );
+
+/**
+ * Reloads the page in the account's language, unless one is chosen on this device. Never resolves if it reloads.
+ * @param {string} accountTag may be empty, or name a region or a language that the pages lack
+ */
+export async function useAccountLanguage(accountTag) {
+  const [{ language, languages }] = await pageSections;
+  const tag = [accountTag, accountTag.split('-')[0]].find((each) => each in languages);
+  if (tag && !deviceLanguage && tag !== language && tag !== chosenLanguage) {
+    localStorage.setItem(accountStorageKey, tag);
+    await new Promise(() => location.reload());
+  }
+}
 
 /** @param {string} tag */
 export function switchLanguage(tag) {

@@ -316,10 +316,15 @@ export function alreadyFreeSeat(entry, seats, wish) {
 }
 
 /**
- * Returns a fingerprint of the current waitlist offers, used to detect changes.
- * @param {Seat[]} seats
+ * Returns a fingerprint of the current waitlist offers, used to detect changes. An offer need not hold its seat, so
+ * every period of a seat that is offered to the user counts: they may have accepted it on another device.
+ * @param {Seat[]} seats @param {readonly WaitlistEntry[]} ownEntries
  */
-export const offersFingerprint = (seats) =>
+export const offersFingerprint = (seats, ownEntries) =>
   seats
-    .flatMap((seat) => (seat.taken ?? []).filter((each) => each.offered).map((each) => `${seat.id} ${each.start_time}`))
+    .flatMap(({ id, taken = [] }) =>
+      taken
+        .filter((each) => each.offered || ownEntries.some((entry) => entry.available_seat_id === id))
+        .map((each) => `${id} ${each.start_time} ${each.offered}`),
+    )
     .join();

@@ -4,6 +4,7 @@ import { ask, Problem } from '../../shared/api/api.js';
 import { useOwnFeatures } from '../../shared/domain/features.js';
 import { LiveSeats } from '../../shared/api/live.js';
 import { markSignedIn, mayHaveSession } from '../../shared/api/session.js';
+import { useAccountLanguage } from '../../shared/base/language.js';
 import { inZone, isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { availability, hasOffer, isRoom, offersFingerprint, isStillWaiting } from '../../shared/domain/availability.js';
@@ -96,6 +97,7 @@ export async function loadFirstView() {
           },
       isShown,
     );
+    await useAccountLanguage(user.language); // before a link is removed from the address
     mine.countRefresh();
     place.setBranches(loaded?.branches ?? []);
     useLibraryExceptLogo(loaded?.library ?? {});
@@ -480,7 +482,7 @@ function onSeatsChanged() {
     );
   }
   loadPlaceIfDue();
-  const currentOffers = offersFingerprint(seats);
+  const currentOffers = offersFingerprint(seats, mine.waiting);
   if (mine.waiting.length && currentOffers !== lastOffersFingerprint) {
     refreshMine(true)
       .catch(() => {})

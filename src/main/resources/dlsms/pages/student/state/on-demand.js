@@ -16,6 +16,7 @@ import { show } from './render.js';
  * @property {(series: import('./selection.js').Series, close: () => void) => unknown} seriesSheet
  * @property {(wish: Wish, area: Shown[], drawTime: Date) => unknown} drawPage
  * @property {() => unknown} loansPage
+ * @property {() => unknown} scanPage
  * @property {(settings: MessageSettings) => unknown} emailPrompt
  * @property {(settings: MessageSettings) => unknown} emailSettings
  * @property {(subject: string) => unknown} subscription

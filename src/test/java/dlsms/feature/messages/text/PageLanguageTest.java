@@ -57,6 +57,29 @@ class PageLanguageTest {
     }
 
     @Test
+    void newDeviceUsesTheAccountsLanguageUntilTheSessionEnds() {
+        JsonCalls.staff(alice.node).ok(SETTINGS, "{'language':'de-AT'}");
+
+        alice.signIn("/#me");
+        browser.find("html[lang=de] .sign-out");
+        alice.signOut();
+        browser.find("html[lang=en] .sign-in");
+
+        browser.awaitNavigation(() -> browser.press(".languages [lang=fr]"));
+        alice.signIn("S2021001", "password123");
+        browser.find("html[lang=fr] nav");
+    }
+
+    @Test
+    void accountsLanguageIsIgnoredIfThePagesLackIt() {
+        JsonCalls.staff(alice.node).ok(SETTINGS, "{'language':'cy'}");
+
+        alice.signIn("/");
+
+        browser.find("html[lang=en] .seat");
+    }
+
+    @Test
     void staffChooseTheDefaultLanguage() {
         JsonCalls staff = JsonCalls.staff(alice.node);
         staff.ok("PATCH /v1/users/1", "{'role':'STAFF'}");
