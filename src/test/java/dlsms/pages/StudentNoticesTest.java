@@ -135,8 +135,11 @@ class StudentNoticesTest {
         browser.await(".mine h2", "Room G4");
 
         library.staff(room + ":cancel", "{'reason':'Painting'}");
-        browser.await(".past", "Room G4: cancelled by the library");
+        browser.await(".news", "Painting");
         assertThat(browser.texts(".news li")).singleElement().asString().contains("cancelled", "Painting");
+        alice.open("/#mine/" + room.substring(room.lastIndexOf('/') + 1));
+        browser.await("main", "Room G4: cancelled by the library");
+        browser.pressText("Show all my reservations");
 
         reserve(BOB, ROOM, 1);
         library.by(ALICE, "/v1/waitlist", "{'seat_id':%d}".formatted(ROOM));

@@ -52,8 +52,9 @@ class StudentPagesTest {
         alice.check("to-come");
         browser.press(".mine .options");
         browser.pressText("Cancel reservation");
-        browser.await(".past", "cancelled");
+        browser.await(".undo", "38 released");
         browser.awaitNo(".mine");
+        assertThat(alice.reservations()).isEmpty();
         assertThat(browser.complaints()).isEmpty();
     }
 

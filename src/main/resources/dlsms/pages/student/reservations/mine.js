@@ -1,51 +1,30 @@
 /** The page with the user's current, future and past reservations, and their notices. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../shared/api/api.js';
 import { formatDayAndTime, formatDatedPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { hasOffer } from '../../shared/domain/availability.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { idsOfClosureNotices } from '../state/closures.js';
 import { isOfLinkedStay, linkedStayId } from '../state/linked-view.js';
-import { loadAreaNames, noticesMax } from '../state/load.js';
+import { noticesMax } from '../state/load.js';
 import { loanRows, loansRead } from '../state/loan-data.js';
 import * as mine from '../state/mine.js';
-import { seatAndArea, seatTextValues, rememberSeatName, locationText, areaName } from '../state/names.js';
+import { seatAndArea, seatTextValues, areaName } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
-import { createReader, loadingStatus } from '../state/reads.js';
+import { loadingStatus } from '../state/reads.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
 import { byAction, markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../state/unread-notices.js';
 import { offlineNotice, seriesCard, cardsAndRows } from './card.js';
 import { awaitResults, drawEntryRows } from './draw-entries.js';
 import { invitationList } from './invitations.js';
+import { pastList, pastReservation, pastReservationsRequest } from './past.js';
 import { rowList } from './rows.js';
 import { freeSeatCard, waitlistCards, waitlistRow } from './waits.js';
 
-/** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('../state/types.js').Notice} Notice */
-
-const statusTextKeys = /** @type {const} */ ({
-  COMPLETED: 'mine.was-completed',
-  CANCELLED: 'mine.was-cancelled',
-  NO_SHOW: 'mine.was-no-show',
-});
-
-/**
- * Maps a notice kind to the key of a text that explains why a reservation ended without the user's action. Only recent
- * notices are loaded, so the cause is unknown for older reservations. These use the texts in `statusTextKeys`, which
- * therefore must not say who ended a reservation.
- * @type {Record<string, import('../../shared/base/words.js').Text>}
- */
-const causeTextKeys = {
-  CANCELLED: 'mine.was-cancelled-by-library',
-  APPROVAL_REFUSED: 'mine.was-not-approved',
-  NOT_APPROVED: 'mine.was-not-approved',
-  NOT_CONFIRMED: 'mine.was-not-confirmed',
-  STAYED_AWAY: 'mine.was-released',
-};
 
 /**
  * The time up to which the user had read the notices when this page was opened. Newer notices stay at the top until the
@@ -53,27 +32,11 @@ const causeTextKeys = {
  */
 let initialReadMarker = { visit: '', until: 0 };
 
-const readPastReservations = createReader(async () => {
-  const pastFilter = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
-  /** @type {{reservations: Reservation[]}} */
-  const { reservations } = await ask(`/v1/users/me/reservations?page_size=20&${pastFilter}`);
-  reservations.forEach(rememberSeatName);
-  loadAreaNames(reservations);
-  return reservations;
-});
-
-/**
- * Returns the request for the past reservations. They are reloaded on each visit to the page, and whenever the list of
- * current and future reservations changes.
- */
-const pastReservationsRequest = () =>
-  readPastReservations({ version: [route.visit, ...mine.reservations.map((each) => each.id)].join() });
-
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linkedStayView() {
   const cards = [...mine.reservations.filter(isOfLinkedStay).map(seriesCard), ...invitationList(isOfLinkedStay)];
   const past = pastReservationsRequest();
-  const ended = (past.value ?? []).filter((each) => isOfLinkedStay(each) && !each.continued);
+  const ended = (past.value?.reservations ?? []).filter((each) => isOfLinkedStay(each) && !each.continued);
   return cards.length || ended.length || !(past.isLoaded || past.problem || mine.cachedAt)
     ? html`
     <main class="reads">
@@ -100,9 +63,6 @@ function allStaysView() {
   const relevantNotices = currentNotices();
   const olderNotices = byAction(relevantNotices.filter((each) => !unreadNotices.includes(each)));
   const closureNoticeIds = idsOfClosureNotices(relevantNotices.slice(0, noticesMax));
-  const pastReservations = (pastReservationsRequest().value ?? []).filter(
-    (each) => !each.continued || each.status === 'COMPLETED',
-  );
   const unreadActions = byAction(unreadNotices);
   const unreadList = (/** @type {Notice[][]} */ actions) =>
     actions.length ? html`<div class="told">${noticeList(actions, closureNoticeIds)}</div>` : nothing;
@@ -131,11 +91,7 @@ function allStaysView() {
       ${
         olderNotices.length ? html`<h2>${say('news.title')}</h2>${noticeList(olderNotices, closureNoticeIds)}` : nothing
       }
-      ${
-        pastReservations.length
-          ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${pastReservations.map(pastReservation)}</ul>`
-          : nothing
-      }
+      ${pastList()}
       ${loadingStatus(pastReservationsRequest(), loansRead())}
     </main>`;
 }
@@ -165,15 +121,4 @@ function noticeItem(notices, isClosure) {
       others.length ? html`<b>${say('news.several', { count: others.length + 1 })}</b> ` : nothing
     }${text}</span></summary>
       ${periods}<small>${details.filter(Boolean).join(' · ')}</small></details></li>`;
-}
-
-/** @param {Reservation} reservation */
-function pastReservation({ id, seat_id: seat, start_time: start, end_time: end, status, ...where }) {
-  const cause = mine.notices.find((each) => each.reservation_id === id && each.kind in causeTextKeys);
-  const outcomeText = say(cause ? causeTextKeys[cause.kind] : statusTextKeys[/** @type {'COMPLETED'} */ (status)]);
-  return html`
-    <li><small>${formatDatedPeriod(start, end)}</small>
-      ${say('mine.was', { ...seatTextValues(seat), what: outcomeText })}
-      ${cause?.reason ? html`<small>${say('news.reason', { reason: cause.reason })}</small>` : nothing}
-      <small>${locationText(where)}</small></li>`;
 }
