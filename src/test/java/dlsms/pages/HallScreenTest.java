@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Tests the hall screen that shows free seats, in a real browser. */
@@ -156,6 +157,83 @@ class HallScreenTest {
         browser.resize(360, 740);
         checkLayout("hall-360");
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void mistypedPlaceIsReportedWithTheExistingOnes() {
+        browser.resize(1280, 800);
+        browser.open(node.uri("/hall?branch=Sceince&area=Quite"));
+        browser.press("button.main");
+        browser.await("[role=alert]", "“Sceince”, which doesn’t exist");
+        checkLayout("hall-unknown-branch");
+        browser.pressText("Science Library");
+        browser.await("[role=alert]", "“Quite”, which doesn’t exist");
+        browser.pressText("Quiet Zone");
+        browser.await(".plan h1", "Quiet Zone");
+    }
+
+    @Test
+    void screenCountsLikeThePublicApi() {
+        JsonCalls staff = JsonCalls.staff(node);
+        var seats = new ArrayList<Integer>();
+        for (int each = 0; each < 5; each++) {
+            seats.add(staff.ok("POST /v1/branches/Annex/seats", "{'area':'Attic'}")
+                    .get("id")
+                    .getAsInt());
+        }
+        staff.ok("PATCH /v1/seats/" + seats.get(0), "{'closed':true}");
+        reserve(seats.get(1));
+        Instant soon = node.testNode.clock.now().plus(10, ChronoUnit.MINUTES);
+        staff.ok(
+                "POST /v1/reservations",
+                "{'user':'%d','seat_id':%d,'start_time':'%s','end_time':'%s'}"
+                        .formatted(WebNode.ALICE, seats.get(2), soon, soon.plus(1, ChronoUnit.HOURS)));
+
+        assertThat(staff.get("/v1/free").toString()).contains("\"name\":\"Attic\",\"seats\":4,\"free\":2");
+        setUp("/hall?branch=Annex");
+        browser.await(".area strong", "2");
+        browser.await(".area p", "4 seats");
+        browser.press(".areas a");
+        browser.await(".floor .area", "of 4 seats free");
+    }
+
+    @Test
+    void twoLongNoticesLeaveRoomForTheCards() {
+        JsonCalls staff = JsonCalls.staff(node);
+        browser.resize(1280, 800);
+        int areas = 0;
+        for (int wanted : new int[] {4, 9}) {
+            while (areas < wanted) {
+                String seat = "{'area':'Silent Reading Room %d','features':['power','quiet']}";
+                staff.ok("POST /v1/branches/Annex/seats", seat.formatted(++areas));
+            }
+            for (String branch : new String[] {"", "Annex"}) {
+                staff.ok(
+                        "POST /v1/publicNotices:set",
+                        "{'branch':'%s','text':'%s','end_time':'%s'}"
+                                .formatted(
+                                        branch,
+                                        "The lift is out of order this week too. "
+                                                .repeat(5)
+                                                .strip(),
+                                        node.testNode.clock.now().plus(1, ChronoUnit.DAYS)));
+            }
+            browser.open(node.uri("/hall?branch=Annex"));
+            if (wanted == 4) {
+                browser.press("button.main");
+            }
+            browser.find(".area:nth-child(" + wanted + ")");
+            browser.find(".public-notice:nth-of-type(2)");
+            checkLayout("hall-two-notices-" + wanted);
+            assertThat(browser.ask("return [...document.querySelectorAll('.area > *')].filter(each => {"
+                            + " const [box, card] = [each, each.parentElement].map(it => it.getBoundingClientRect());"
+                            + " return box.top < card.top + 4 || box.bottom > card.bottom - 4; }).length"))
+                    .as("the parts that touch the edge of their card")
+                    .isEqualTo(0L);
+        }
+        browser.press(".areas a");
+        browser.find(".plan .public-notice");
+        checkLayout("hall-two-notices-plan");
     }
 
     @Test

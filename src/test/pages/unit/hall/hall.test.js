@@ -85,7 +85,7 @@ test('the kiosk offers a check-in only to somebody who is not at their seat', ()
   assert.match(card({ check_in_deadline: at('04T08:30') }), /CHECK_IN/);
 });
 
-test('with fixed slots, the kiosk seats somebody until an allowed end of a slot', async () => {
+test('with fixed slots, the kiosk seats somebody until the end of a slot, and asks if that is early', async () => {
   setNow('2026-03-04T09:40:00Z');
   useZone('UTC');
   const endWith = async (rules, seat, days = []) => {
@@ -96,14 +96,19 @@ test('with fixed slots, the kiosk seats somebody until an allowed end of a slot'
       refresh: async () => {},
     });
     await visit.sitDown({ id: 1, ...seat });
+    if (visit.shorterStay) {
+      assert.equal(sent, undefined);
+      await visit.sitDown(visit.shorterStay.seat, undefined, visit.shorterStay.end);
+      return `asks for ${sent.end_time.slice(11, 16)}`;
+    }
     return sent.end_time.slice(11, 16);
   };
   assert.equal(await endWith({}), '12:00');
   assert.equal(await endWith({ slots: '08:00-09:45, 09:45-14:00' }), '14:00');
-  assert.equal(await endWith({ minutes_max: 120 }, {}, [day('04T08:00', '04T11:00')]), '11:00');
-  assert.equal(await endWith({ minutes_max: 120 }), '10:00');
+  assert.equal(await endWith({ minutes_max: 120 }, {}, [day('04T08:00', '04T11:00')]), 'asks for 11:00');
+  assert.equal(await endWith({ minutes_max: 120 }), 'asks for 10:00');
   assert.equal(await endWith({ minutes_min: 180 }), '14:00');
-  assert.equal(await endWith({}, { available_until: '2026-03-04T11:00:00Z' }), '10:00');
+  assert.equal(await endWith({}, { available_until: '2026-03-04T11:00:00Z' }), 'asks for 10:00');
 });
 
 test('an area is closed, not full, for as long as all its seats are closed or on loan', () => {

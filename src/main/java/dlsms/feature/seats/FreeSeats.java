@@ -7,6 +7,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.feature.seats.SharedRead.StateCopy;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -15,6 +16,9 @@ import java.util.TreeMap;
 
 /** Counts the free seats of each branch and area. The result is cached briefly for all callers. Thread-safe. */
 public final class FreeSeats {
+
+    /** A seat counts as free only if it stays free for this long. The hall screens' {@code free.js} does the same. */
+    private static final Duration FREE_TIME_MIN = Duration.ofMinutes(15);
 
     private final SharedRead<List<PlaceCounts>> counts;
 
@@ -37,6 +41,7 @@ public final class FreeSeats {
 
     private static List<PlaceCounts> count(StateCopy stateCopy, Instant now) {
         var currentSlot = new Slot(now, now.plus(1, ChronoUnit.MICROS));
+        var shortestStay = new Slot(now, now.plus(FREE_TIME_MIN));
         var byArea = new TreeMap<Scope, List<SeatSchedule>>();
         stateCopy.seats().seats().stream()
                 .filter(each -> !each.seat().details().retired())
@@ -51,7 +56,7 @@ public final class FreeSeats {
                     !isClosedByStaff && stateCopy.calendars().at(area).isOpen(currentSlot.start(), currentSlot.end());
             int free = open
                     ? (int) seats.stream()
-                            .filter(each -> !each.isTaken(currentSlot))
+                            .filter(each -> !each.isTaken(shortestStay))
                             .count()
                     : 0;
             byBranch.computeIfAbsent(area.branch(), any -> new ArrayList<>())

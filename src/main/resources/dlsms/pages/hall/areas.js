@@ -6,7 +6,7 @@ import { formatEnd } from '../shared/base/times.js';
 import { sayCount, say } from '../shared/base/words.js';
 import { loanPeriodAt } from '../shared/domain/availability.js';
 import { floorName } from '../shared/ui/library.js';
-import { seatsTextContext, earliestFreeTime, freeSeatSummary } from './free.js';
+import { seatsTextContext, earliestFreeTime, freeSeatSummary, usableSeatCount } from './free.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Area']} Area */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -80,8 +80,9 @@ function availabilityText(kind, seats, hours, now, closingTime) {
       : say('hall-none-today');
   }
   const lentCount = seats.filter((seat) => loanPeriodAt(seat, now)).length;
+  const seatCount = usableSeatCount(seats, now);
   return [
-    sayCount(seatsTextContext(seats) ? 'hall-rooms' : 'hall-seats', seats.length),
+    ...(seatCount ? [sayCount(seatsTextContext(seats) ? 'hall-rooms' : 'hall-seats', seatCount)] : []),
     ...(lentCount ? [say('hall-lent', { count: lentCount })] : []),
   ].join(' · ');
 }

@@ -5,7 +5,7 @@
 import { parseTime } from '../shared/base/times.js';
 import { textContext, isRoom, isClosedIndefinitely, areAllClosed } from '../shared/domain/availability.js';
 
-/** A seat does not count as free if a reservation starts within this time. */
+/** A seat does not count as free if a reservation starts within this time. `/v1/free` counts in the same way. */
 const freeMillisMin = 15 * 60_000;
 
 /** An area is shown as nearly full if at most this fraction of its seats is free. */
@@ -20,6 +20,20 @@ export const seatsTextContext = (seats) => textContext(seats.length > 0 && seats
 
 /** @param {Seat} seat @param {Date} now */
 export const isFree = (seat, now) => !isClosedIndefinitely(seat) && !blockingPeriod(seat, now.getTime());
+
+/**
+ * Counts the seats that are neither closed nor on loan.
+ * @param {Seat[]} seats
+ * @param {Date} now
+ */
+export const usableSeatCount = (seats, now) =>
+  seats.filter(
+    (seat) =>
+      !isClosedIndefinitely(seat)
+      && !seat.taken?.some(
+        (each) => each.closed && parseTime(each.start_time) <= now && now < parseTime(each.end_time),
+      ),
+  ).length;
 
 /** @param {Seat} seat @param {number} from */
 const blockingPeriod = (seat, from) =>
@@ -54,13 +68,8 @@ export function earliestFreeTime(seats, now) {
 export function freeSeatSummary(seats, now, isWithinHours) {
   const isOpen = isWithinHours && !areAllClosed(seats, now, new Date(+now + freeMillisMin));
   const free = isOpen ? seats.filter((seat) => isFree(seat, now)).length : 0;
-  const nearlyFullCount = Math.max(1, seats.length * nearlyFullFraction);
-  const kind = !isOpen
-    ? 'closed'
-    : free === 0
-      ? 'full'
-      : free <= nearlyFullCount && free < seats.length
-        ? 'few'
-        : 'free';
-  return { free, kind, all: seats.length };
+  const all = usableSeatCount(seats, now);
+  const nearlyFullCount = Math.max(1, all * nearlyFullFraction);
+  const kind = !isOpen ? 'closed' : free === 0 ? 'full' : free <= nearlyFullCount && free < all ? 'few' : 'free';
+  return { free, kind, all };
 }

@@ -13,8 +13,9 @@ import { language, say, switchLanguage } from '../shared/base/words.js';
 import { findPlace } from '../shared/domain/places.js';
 import { languageButtons } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
-import { deviceNotices, hasBranchNotices, reloadNoticesIfDue } from './notices.js';
+import { deviceNotices, reloadNoticesIfDue } from './notices.js';
 import { ScanDetector } from '../shared/base/scanner.js';
+import { unknownPlaceView } from './unknown-place.js';
 import { isServerReachable, reloadIfChanged } from './version.js';
 import { KioskVisit } from './visit.js';
 
@@ -45,8 +46,10 @@ export class Kiosk {
   constructor(root, branch) {
     this.root = root;
     this.branch = branch;
-    /** The id of that branch, which is looked up only when a branch has a notice. */
+    /** The id of that branch, or empty until it has been found. */
     this.branchId = '';
+    /** @type {import('../shared/domain/places.js').Place[]} */
+    this.branches = [];
     /** @type {KioskVisit | undefined} */
     this.visit = undefined;
     this.notice = '';
@@ -130,10 +133,10 @@ export class Kiosk {
     if (!(await reloadNoticesIfDue())) {
       return;
     }
-    if (hasBranchNotices()) {
-      /** @type {{branches: import('../shared/domain/places.js').Place[]}} */
-      const { branches } = await ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }));
-      this.branchId = (findPlace(branches, this.branch) ?? branches[0])?.id ?? this.branchId;
+    if (!this.branchId) {
+      const answer = await ask('/v1/free', { token: '' }).catch(() => undefined);
+      this.branches = answer?.branches ?? this.branches;
+      this.branchId = (this.branch ? findPlace(this.branches, this.branch) : this.branches[0])?.id ?? '';
     }
     this.show();
   }
@@ -192,32 +195,40 @@ export class Kiosk {
 
   isUntouched() {
     const fields = [...this.root.querySelectorAll('input')];
-    return !this.root.querySelector('[role=alert]') && fields.every((each) => !each.value);
+    return !this.notice && fields.every((each) => !each.value);
   }
 
   show() {
     render(this.visit ? this.visitView(this.visit) : this.signInView(), this.root);
   }
 
-  signInView() {
-    const methods = signInMethods(() => this.show());
+  /** @param {unknown} content @param {string} [userName] */
+  page(content, userName) {
+    const notices = deviceNotices(this.branchId);
     return html`
       <main>
-        <h1>${say('kiosk-title')}</h1>
-        ${deviceNotices(this.branchId)}
-        ${methods?.university ? html`<p class="university">${universityLinks(methods, '/hall?kiosk')}</p>` : nothing}
-        <form novalidate autocomplete="off" @submit=${(/** @type {SubmitEvent} */ event) => this.signIn(event)}>
-          <label>${say('kiosk-id')} <input name="student_id" autocomplete="off" autocapitalize="off" spellcheck="false"
-            required></label>
-          <label>${say('field-password')} <input name="password" class="secret" type=${
-            canMaskText ? 'text' : 'password'
-          }
-            autocomplete="off" autocapitalize="off" spellcheck="false" required></label>
-          <button class="main wide" ?disabled=${this.isBusy}>${say('kiosk-next')}</button>
-        </form>
-        ${this.errorAlert()}
-        ${languageButtons()}
+        <header><h1>${say('kiosk-title')}</h1>
+          ${userName ? html`<p class="who"><bdi>${userName}</bdi></p>` : nothing}</header>
+        <div class="task">${content}</div>
+        ${notices.length ? html`<div class="notices">${notices}</div>` : nothing}
       </main>`;
+  }
+
+  signInView() {
+    const methods = signInMethods(() => this.show());
+    const urlOf = (/** @type {string} */ branch) => `?kiosk&${new URLSearchParams({ branch })}`;
+    return this.page(html`
+      ${this.branches.length && !this.branchId ? unknownPlaceView(this.branch, this.branches, urlOf) : nothing}
+      ${methods?.university ? html`<p class="university">${universityLinks(methods, '/hall?kiosk')}</p>` : nothing}
+      <form novalidate autocomplete="off" @submit=${(/** @type {SubmitEvent} */ event) => this.signIn(event)}>
+        <label>${say('kiosk-id')} <input name="student_id" autocomplete="off" autocapitalize="off" spellcheck="false"
+          required></label>
+        <label>${say('field-password')} <input name="password" class="secret" type=${canMaskText ? 'text' : 'password'}
+          autocomplete="off" autocapitalize="off" spellcheck="false" required></label>
+        <div class="bar">${this.errorAlert()}
+          <button class="main wide" ?disabled=${this.isBusy}>${say('kiosk-next')}</button></div>
+      </form>
+      ${languageButtons()}`);
   }
 
   errorAlert() {
@@ -226,19 +237,19 @@ export class Kiosk {
 
   /** @param {KioskVisit} visit */
   visitView(visit) {
-    const remainingSeconds = this.secondsLeft();
-    return html`
-      <main>
-        <h1>${say('kiosk-title')}</h1>
-        <p class="who"><bdi>${visit.userName}</bdi></p>
-        ${deviceNotices(this.branchId)}
-        ${visit.view(this.isBusy, (work) => this.attempt(work))}
+    const seconds = this.secondsLeft();
+    const { confirmationText } = visit;
+    return this.page(
+      html`
+      ${visit.view(this.isBusy, (work) => this.attempt(work))}
+      <div class="bar">
+        ${confirmationText ? html`<p class="done-now" role="status">✓ ${confirmationText}</p>` : nothing}
         ${this.errorAlert()}
         <button class="wide done" @click=${() => this.resetVisit()}>${say('kiosk-done')}</button>
-        <p class="small left">${
-          remainingSeconds <= warnSeconds ? say('kiosk-left', { seconds: remainingSeconds }) : ''
-        }</p>
-      </main>`;
+        <p class="small left">${seconds <= warnSeconds ? say('kiosk-left', { seconds }) : ''}</p>
+      </div>`,
+      visit.userName,
+    );
   }
 
   /** @param {SubmitEvent} event */
@@ -252,9 +263,12 @@ export class Kiosk {
       return;
     }
     const body = Object.fromEntries(new FormData(form));
+    const [, passwordField] = form.querySelectorAll('input');
+    passwordField.value = ''; // after a refusal, the user types it anew, and the next person must not find it
+    passwordField.focus();
     this.attempt(async () => {
       const { token } = await ask('/v1/sessions', { verb: 'POST', body, token: '' });
-      return new KioskVisit(token, this.branch).begin();
+      return new KioskVisit(token, this.branchId || this.branch).begin();
     });
   }
 

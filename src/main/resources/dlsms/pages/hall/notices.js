@@ -30,9 +30,6 @@ export async function reloadNoticesIfDue(read = (path) => ask(path, { token: '' 
   return true;
 }
 
-/** Whether any branch has a notice of its own. */
-export const hasBranchNotices = () => notices.some((each) => each.branch);
-
 /**
  * Renders the notices of the whole library and of a branch. Addresses stay text, because a link would lead a shared
  * device to another site, and leave it there.

@@ -16,6 +16,7 @@ import { layOutPlan } from './layout.js';
 import { deviceNotices, reloadNoticesIfDue } from './notices.js';
 import { planView } from './plan.js';
 import { ScreenSeats, sleep } from './seats.js';
+import { unknownPlaceView } from './unknown-place.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Branch']} Branch */
 /** @typedef {import('dlsms/api').components['schemas']['Area']} Area */
@@ -41,6 +42,11 @@ export class Screen {
     this.branches = [];
     /** @type {Area[]} */
     this.areas = [];
+    /**
+     * The id of the area that the address names. It is kept, so that the screen survives a renaming.
+     * @type {string | undefined}
+     */
+    this.areaId = undefined;
     root.classList.add('wall');
     root.classList.toggle('light', urlParameters.has('light'));
   }
@@ -70,8 +76,9 @@ export class Screen {
 
   async loadBranch() {
     this.branches = (await askAsScreen('/v1/branches')).branches;
-    this.branch = findPlace(this.branches, this.parameters.get('branch')) ?? this.branches[0];
-    this.notice = this.branch ? '' : say('hall-empty');
+    const name = this.parameters.get('branch');
+    this.branch = name ? findPlace(this.branches, name) : this.branches[0];
+    this.notice = this.branches.length ? '' : say('hall-empty');
     if (!this.branch) {
       this.show();
       return;
@@ -131,12 +138,21 @@ export class Screen {
 
   show() {
     this.root.classList.remove('plan', 'beside');
-    render(!isSetUp() ? this.setupView() : this.seats?.lastDataAt ? this.displayView() : this.loadingView(), this.root);
+    render(isSetUp() ? this.view() : this.setupView(), this.root);
   }
 
-  loadingView() {
-    return html`<main class="welcome"><h1>${say('hall-title')}</h1>
-      <p role="status">${this.notice}</p></main>`;
+  view() {
+    const [branchName, areaName] = [this.parameters.get('branch'), this.parameters.get('area')];
+    if (branchName && !this.branch && this.branches.length) {
+      return messageView(unknownPlaceView(branchName, this.branches, (id) => this.urlOf({ id }, areaName ?? '')));
+    }
+    if (!this.seats?.lastDataAt) {
+      return messageView(html`<p role="status">${this.notice}</p>`);
+    }
+    this.areaId = (this.areas.find((each) => each.id === this.areaId) ?? findPlace(this.areas, areaName))?.id;
+    return areaName && !this.areaId
+      ? messageView(unknownPlaceView(areaName, this.areas, (id) => this.urlOf(this.branch, id)))
+      : this.displayView();
   }
 
   setupView() {
@@ -178,7 +194,7 @@ export class Screen {
     const now = libraryNow();
     const seats = [...(this.seats?.seats.values() ?? [])];
     const hours = /** @type {OpeningHours} */ (this.hours);
-    const area = findPlace(this.areas, this.parameters.get('area'));
+    const area = this.areas.find((each) => each.id === this.areaId);
     const shownSeats = seats.filter((each) => !area || each.area === area.id);
     const layout =
       area
@@ -205,8 +221,8 @@ export class Screen {
       <header><h1>${area ? area.name : isStale ? say('hall-then', textValues) : say('hall-now')}</h1>
         <p class="where"><a href=${this.urlOf(this.branch)}>${this.branch?.name}</a></p>
         <time>${formatClock(now)}</time>
-        ${banners}</header>
-      ${findPlace(this.branches, this.parameters.get('branch')) ? nothing : this.branchLinks()}
+        ${banners.length ? html`<div class="notices">${banners}</div>` : nothing}</header>
+      ${this.parameters.get('branch') ? nothing : this.branchLinks()}
       ${
         layout
           ? planView(layout, seatDataTime, isOpen)
@@ -225,7 +241,7 @@ export class Screen {
     )}</nav>`;
   }
 
-  /** @param {Branch | undefined} branch @param {string} [area] */
+  /** @param {{id?: string} | undefined} branch @param {string} [area] */
   urlOf(branch, area) {
     const query = new URLSearchParams({ branch: branch?.id ?? '', ...(area && { area }) });
     return `?${query}${['light', 'upright'].map((each) => (this.parameters.has(each) ? `&${each}` : '')).join('')}`;
@@ -245,6 +261,9 @@ export class Screen {
     return !openingTime ? say('hall-closed') : say('hall-opens', { time: formatTimeWithDay(openingTime, now) });
   }
 }
+
+/** @param {unknown} content */
+const messageView = (content) => html`<main class="welcome"><h1>${say('hall-title')}</h1>${content}</main>`;
 
 /** Stores a key that is in the URL, and removes it there, where passers-by could read it. Returns whether it did. */
 function useKeyFromUrl() {

@@ -21,10 +21,11 @@ import { openDaysPath } from './hours.js';
 const hourMillis = 3_600_000;
 const minuteMillis = 60_000;
 
-/**
- * The durations offered for taking a seat, in hours. A stay ends earlier if the seat is reserved or its area closes.
- */
+/** The durations offered for taking a seat, in hours. */
 const durationHours = [1, 2, 3];
+
+/** Ends are rounded to the quarter hour. If a stay would be shorter by this much or more, the user is asked first. */
+const roundingMillis = 15 * minuteMillis;
 
 /**
  * Returns the end of a stay that starts now: the offered end nearest to the desired one or, with fixed slots, the first
@@ -51,7 +52,7 @@ export class KioskVisit {
     this.token = token;
     this.branch = branch;
     this.userName = '';
-    /** @type {{reservation: Reservation, label: string, actions: SeatActions}[]} */
+    /** @type {{reservation: Reservation, label: string, place: string, actions: SeatActions}[]} */
     this.mine = [];
     /** @type {Seat[]} */
     this.availableSeats = [];
@@ -64,6 +65,11 @@ export class KioskVisit {
     this.hours = 2;
     this.isClosed = false;
     this.confirmationText = '';
+    /**
+     * A stay that is shorter than the chosen one, and that the user has yet to accept.
+     * @type {{seat: Seat, end: number} | undefined}
+     */
+    this.shorterStay = undefined;
     /**
      * The action that is waiting for the user to enter a presence code.
      * @type {((code?: string) => Promise<KioskVisit>) | undefined}
@@ -89,7 +95,7 @@ export class KioskVisit {
    */
   async refresh(confirmation = '') {
     const { branches } = await this.ask('/v1/branches');
-    this.branch = (findPlace(branches, this.branch) ?? branches[0])?.id;
+    this.branch = findPlace(branches, this.branch)?.id ?? (this.branch || branches[0]?.id);
     const branchPath = `/v1/branches/${encodeURIComponent(this.branch)}`;
     const hours = await this.ask(`${branchPath}/openDays?day_count=1`);
     const { areas } = await this.ask(`${branchPath}/areas`);
@@ -100,8 +106,14 @@ export class KioskVisit {
     const mine = await Promise.all(
       nextReservations.map(async (reservation) => {
         const seat = `/v1/seats/${reservation.seat_id}`;
-        const [{ label }, actions] = await Promise.all([this.ask(seat), this.ask(`${seat}/actions`)]);
-        return { reservation, label: label || String(reservation.seat_id), actions };
+        const { branch = '', area = '' } = reservation;
+        const [{ label }, actions, itsBranch] = await Promise.all([
+          this.ask(seat),
+          this.ask(`${seat}/actions`),
+          branch === this.branch ? { areas } : this.ask(`/v1/branches/${encodeURIComponent(branch)}/areas`),
+        ]);
+        const place = [findPlace(itsBranch.areas, area)?.name ?? area, findPlace(branches, branch)?.name ?? branch];
+        return { reservation, label: label || String(reservation.seat_id), place: place.join(' · '), actions };
       }),
     );
     const { seats } = hasStartedReservation(mine)
@@ -115,8 +127,10 @@ export class KioskVisit {
     );
     const first = this.availableSeats.find((seat) => !isRoom(seat)) ?? this.availableSeats[0];
     this.area = this.availableSeats.some((seat) => seat.area === this.area) ? this.area : (first?.area ?? '');
-    this.mine = mine;
+    // Current stays come first, so that a check-in doesn't move their "Check out" up to where "Check in" was.
+    this.mine = mine.sort((one, other) => +isCheckedIn(other) - +isCheckedIn(one));
     this.confirmationText = confirmation;
+    this.shorterStay = undefined;
     return this;
   }
 
@@ -138,14 +152,16 @@ export class KioskVisit {
         }),
       );
     }
+    if (this.shorterStay) {
+      return this.shorterStayView(this.shorterStay, isBusy, attempt);
+    }
     return html`
-      ${this.confirmationText ? html`<p class="done-now" role="status">✓ ${this.confirmationText}</p>` : nothing}
       ${this.mine.map((each) => this.card(each, isBusy, attempt))}
       ${hasStartedReservation(this.mine) ? nothing : this.freeSeatsView(isBusy, attempt)}`;
   }
 
   /** @param {KioskVisit['mine'][number]} mine @param {boolean} isBusy @param {Attempt} attempt */
-  card({ reservation, label, actions }, isBusy, attempt) {
+  card({ reservation, label, place, actions }, isBusy, attempt) {
     const isPresent = reservation.status === 'CHECKED_IN' && !reservation.check_in_deadline && !reservation.away;
     const kioskActions = (actions.actions ?? []).flatMap((each) =>
       (each.kind === 'CHECK_IN' && !isPresent) || each.kind === 'END' ? [{ ...each, kind: each.kind }] : [],
@@ -162,17 +178,23 @@ export class KioskVisit {
     const from = parseTime(reservation.start_time);
     const times = { from: formatTimeOrDate(from), until: formatEnd(parseTime(reservation.end_time), from) };
     const stepText = nextStepText(step, textContext(reservation.group_room));
+    const button = (/** @type {keyof typeof methods} */ kind) =>
+      allowedActions.some((each) => each.kind === kind)
+        ? html`
+          <button class=${kind === 'CHECK_IN' ? 'main wide' : ''} data-action=${kind} ?disabled=${isBusy}
+            @click=${() => attempt(() => this.withProof((code) => this.act(reservation, kind, label, code)))}>
+            ${say(`kiosk-${kind}`)}</button>`
+        : nothing;
     return html`
       <section class="card">
-        <h2>${say('kiosk-seat', { label, context: textContext(reservation.group_room) })}</h2>
-        <p>${say('kiosk-times', times)}</p>
+        <header>
+          <div><h2>${say('kiosk-seat', { label, context: textContext(reservation.group_room) })}</h2>
+            <p class="place">${place}</p>
+            <p>${say('kiosk-times', times)}</p></div>
+          ${button('END')}
+        </header>
         ${stepText ? html`<p class="next-step">${stepText}</p>` : nothing}
-        ${allowedActions.map(
-          ({ kind }) => html`
-          <button class="wide ${kind === 'CHECK_IN' ? 'main' : ''}" data-action=${kind} ?disabled=${isBusy}
-            @click=${() => attempt(() => this.withProof((code) => this.act(reservation, kind, label, code)))}>
-            ${say(`kiosk-${kind}`)}</button>`,
-        )}
+        ${button('CHECK_IN')}
         ${
           refusedCheckIn
             ? html`<p class="small">${refusalText({ ...refusedCheckIn, detail: refusedCheckIn.text })}</p>`
@@ -232,6 +254,21 @@ export class KioskVisit {
       </section>`;
   }
 
+  /** @param {{seat: Seat, end: number}} stay @param {boolean} isBusy @param {Attempt} attempt */
+  shorterStayView({ seat, end }, isBusy, attempt) {
+    const until = formatEnd(new Date(end));
+    return html`
+      <section class="card shorter">
+        <h2>${say('kiosk-seat', { label: seatLabel(seat), context: textContext(isRoom(seat)) })}</h2>
+        <p class="next-step" role="status">${say('kiosk-shorter', { until, hours: this.hours })}</p>
+        <button class="main wide" ?disabled=${isBusy}
+          @click=${() => attempt(() => this.withProof((code) => this.sitDown(seat, code, end)))}>
+          ${say('kiosk-take-until', { until })}</button>
+        <button class="quiet" ?disabled=${isBusy} @click=${() => attempt(() => this.refresh())}>
+          ${say('here.cancel')}</button>
+      </section>`;
+  }
+
   /**
    * Runs an action, and prompts for the presence code if the server requires one.
    * @param {(code?: string) => Promise<KioskVisit>} work
@@ -252,8 +289,13 @@ export class KioskVisit {
     return this;
   }
 
-  /** @param {Seat} seat @param {string} [code] */
-  async sitDown(seat, code) {
+  /**
+   * Takes a seat, or asks first if the stay would be shorter than the user expects.
+   * @param {Seat} seat
+   * @param {string} [code]
+   * @param {number} [acceptedEnd] the earlier end that the user has accepted
+   */
+  async sitDown(seat, code, acceptedEnd) {
     const now = libraryNow().getTime();
     const query = new URLSearchParams({ area: seat.area ?? '' });
     const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
@@ -262,6 +304,11 @@ export class KioskVisit {
     const closing = mergedPeriods(days).find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
     const stay = { from: new Date(now - (now % minuteMillis)), isNow: true, rules, closing };
     const end = chooseEnd(stay, this.hours * hourMillis, Math.min(freeUntil, closing));
+    if ((acceptedEnd ?? +stay.from + this.hours * hourMillis) - end >= roundingMillis) {
+      this.shorterStay = { seat, end };
+      this.confirmationText = '';
+      return this;
+    }
     const newReservation = await this.post(`/v1/seats/${seat.id}:sitDown`, {
       end_time: new Date(end).toISOString(),
       code,
@@ -286,6 +333,9 @@ export class KioskVisit {
     }
   }
 }
+
+/** @param {{reservation: Reservation}} mine */
+const isCheckedIn = ({ reservation }) => reservation.status === 'CHECKED_IN';
 
 /** @param {KioskVisit['mine']} mine */
 const hasStartedReservation = (mine) =>

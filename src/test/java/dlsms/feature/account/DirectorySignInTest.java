@@ -107,6 +107,23 @@ class DirectorySignInTest {
         }
     }
 
+    @Test
+    void cardSignsItsHolderInAndLocksNobodyElseOut(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.of(folder, 0, logIns.signInMethods())) {
+            JsonCalls anybody = new JsonCalls(node, "none");
+            String body = "{'student_id':'%s','password':'of-the-university'}";
+            anybody.ok("POST /v1/sessions", body.formatted("s77"));
+            JsonCalls.staff(node).ok("PATCH /v1/users/student:s77", "{'card':'04A1B2C3'}");
+            assertThat(anybody.ok("POST /v1/sessions", body.formatted("04A1B2C3"))
+                            .toString())
+                    .contains("Ada, Countess");
+
+            JsonCalls.account(node, "S9", "{'card':'b.oss'}");
+            assertThat(anybody.ok("POST /v1/sessions", body.formatted("b.oss")).toString())
+                    .contains("Bea Oss");
+        }
+    }
+
     /** Many directories treat an empty password as a successful anonymous bind. */
     @Test
     void wrongPasswordsEmptyPasswordsAndUnknownUsersAreRefused() {

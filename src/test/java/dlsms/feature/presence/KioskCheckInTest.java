@@ -118,7 +118,6 @@ class KioskCheckInTest {
         signInAsAlice("wrong-password");
         browser.await("[role=alert]", "Incorrect ID or password");
         checkLayout("kiosk-wrong");
-        browser.fill("input[name=password]", "");
         browser.find("input[name=password]").sendKeys("password123");
         browser.press("form button");
         browser.find("button.done");

@@ -87,6 +87,19 @@ class ScreenCodeBrowserTest {
     }
 
     @Test
+    void screenOfAnotherAreaSaysWhereTheSeatIs() {
+        int id = reserve(ALICE, 1);
+        alice.signIn("/");
+        alice.open("/#here/" + shown("scan_code"));
+        browser.await("h1", "Your reservation is in another area: Silent Study Zone · Main Library");
+        for (int[] size : new int[][] {{360, 600}, {390, 720}, {1280, 800}}) {
+            browser.resize(size[0], size[1]);
+            alice.check("presence-elsewhere-" + size[0]);
+        }
+        assertThat(reservation(id).get("status").getAsString()).isEqualTo("CONFIRMED");
+    }
+
+    @Test
     void checkInAcceptsOnlyTheCurrentNumericCode() {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.signIn("/#mine");

@@ -7,9 +7,11 @@ import { digitsForm } from '../../shared/ui/digits.js';
 import { attempt } from '../actions/attempt.js';
 import { reservationCards } from '../reservations/card.js';
 import { invitationList } from '../reservations/invitations.js';
+import { isCheckInDue } from '../reservations/stay.js';
 import * as feedback from '../state/feedback.js';
 import { refreshMine, watchBranch, watchArea } from '../state/load.js';
 import * as mine from '../state/mine.js';
+import { locationText } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { endArrival, exchangeCode, proof } from '../state/proof.js';
@@ -35,14 +37,32 @@ const checkInDue = (scan) =>
       if (!(error instanceof Problem) || error.isSignedOut) {
         throw error; // the check-in is retried after sign-in
       }
+      if (error.reason === 'NOTHING_DUE') {
+        await refreshMine().catch(() => {}); // the seat may be somewhere else
+      }
       scan.problem = error;
       error.afterOutage(() => scan.problem === error && tryAgain(scan));
-      feedback.confirm(error.reason === 'NOTHING_DUE' ? say('here.nothing') : '');
+      feedback.confirm(error.reason === 'NOTHING_DUE' ? nothingDueText(scan) : '');
       if (!error.isOutage) {
         endArrival();
       }
     }
   });
+
+/**
+ * Returns the reservations that await a check-in outside the area or branch of the scanned screen.
+ * @param {Scan} scan
+ */
+const dueElsewhere = ({ ticket }) =>
+  mine.reservations.filter(
+    (each) => isCheckInDue(each) && (each.branch !== ticket?.branch || (ticket?.area && each.area !== ticket.area)),
+  );
+
+/** @param {Scan} scan */
+function nothingDueText(scan) {
+  const [elsewhere] = dueElsewhere(scan);
+  return elsewhere ? say('here.elsewhere', { place: locationText(elsewhere) }) : say('here.nothing');
+}
 
 /** @param {Scan} scan */
 function tryAgain(scan) {
@@ -91,6 +111,9 @@ function result(scan) {
     return cards.length
       ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
       : html`<h1>${say('nav.here')}</h1>${mySeatsButton()}`;
+  }
+  if (problem?.reason === 'NOTHING_DUE' && dueElsewhere(scan).length) {
+    return html`<h1>${nothingDueText(scan)}</h1><p>${say('here.go-there')}</p>${mySeatsButton()}`;
   }
   if (checkedInReservations || problem?.reason === 'NOTHING_DUE') {
     return html`
