@@ -331,6 +331,9 @@ final class Staff {
             state.userByStudentId("api:campus app").ifPresent(program -> {
                 service.send(new CredentialCommand.IssueKey(program.id(), IssuedKey.API, librarian.id(), 2));
                 service.send(new CredentialCommand.AdoptKeys(program.id(), new UserId(0)));
+                if (!service.isDown() && state.has(Behaviour.DEVICE_ACTIVITY)) {
+                    service.propose(new CredentialCommand.NoteKeyUse(program.id(), "DISPLAY", Scope.ALL));
+                }
             });
         });
     }

@@ -1,6 +1,7 @@
 package dlsms.term;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Level;
@@ -31,7 +32,9 @@ public final class TermCommands implements CommandGenerator {
             setup.add(steps.remove().command());
         }
         // A simulated cluster gets through only a few hundred commands, which should not be spent on refusals.
-        steps.removeIf(step -> step.events().isEmpty() || step.command() instanceof LibraryCommand.Tick);
+        // NoteKeyUse has no events even if it is accepted.
+        steps.removeIf(step -> step.events().isEmpty() && !(step.command() instanceof CredentialCommand.NoteKeyUse)
+                || step.command() instanceof LibraryCommand.Tick);
     }
 
     /** Runs a term, and returns all its commands, including ticks and refused ones. */

@@ -171,6 +171,7 @@ final class CommandDecoder {
             decoderEntry(BodyCase.END_SESSION, command -> UserCodec.decode(command.getEndSession())),
             decoderEntry(BodyCase.ISSUE_KEY, command -> CredentialCodec.decode(command.getIssueKey())),
             decoderEntry(BodyCase.ADOPT_KEYS, command -> CredentialCodec.decode(command.getAdoptKeys())),
+            decoderEntry(BodyCase.NOTE_KEY_USE, command -> CredentialCodec.decode(command.getNoteKeyUse())),
             decoderEntry(
                     BodyCase.ADD_SECOND_FACTOR, command -> CredentialCodec.decodeAdd(command.getAddSecondFactor())),
             decoderEntry(

@@ -12,6 +12,7 @@ import dlsms.wire.command.AdoptKeys;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.EndSession;
 import dlsms.wire.command.IssueKey;
+import dlsms.wire.command.NoteKeyUse;
 import dlsms.wire.command.SecondFactorCode;
 import java.util.Optional;
 
@@ -104,6 +105,11 @@ final class CredentialCodec {
                 target.setAdoptKeys(AdoptKeys.newBuilder()
                         .setUserId(user)
                         .setOwnerId(adopt.owner().value()));
+            case CredentialCommand.NoteKeyUse use ->
+                target.setNoteKeyUse(NoteKeyUse.newBuilder()
+                        .setUserId(user)
+                        .setKind(use.kind())
+                        .setPlace(PresenceCodec.encode(use.place())));
             case CredentialCommand.AddSecondFactor add ->
                 target.setAddSecondFactor(encodeCode(user, add.seed(), add.step()));
             case CredentialCommand.UseSecondFactor use ->
@@ -125,6 +131,11 @@ final class CredentialCodec {
         return new CredentialCommand.AdoptKeys(new UserId(adopt.getUserId()), new UserId(adopt.getOwnerId()));
     }
 
+    static CredentialCommand decode(NoteKeyUse use) {
+        return new CredentialCommand.NoteKeyUse(
+                new UserId(use.getUserId()), use.getKind(), PresenceCodec.decode(use.getPlace()));
+    }
+
     static CredentialCommand decodeAdd(SecondFactorCode code) {
         return new CredentialCommand.AddSecondFactor(new UserId(code.getUserId()), code.getSeed(), code.getStep());
     }
@@ -137,6 +148,7 @@ final class CredentialCodec {
         return switch (command) {
                     case CredentialCommand.IssueKey _ -> "issue a key for user ";
                     case CredentialCommand.AdoptKeys _ -> "adopt the keys of user ";
+                    case CredentialCommand.NoteKeyUse _ -> "note the use of a key by user ";
                     case CredentialCommand.AddSecondFactor _ -> "add a second factor for user ";
                     case CredentialCommand.UseSecondFactor _ -> "check the second factor of user ";
                     case CredentialCommand.RemoveSecondFactor _ -> "remove the second factor of user ";

@@ -393,6 +393,7 @@ public final class LibraryRules {
             case PrivacyCommand privacy -> PrivacyRules.decide(context, privacy);
             case CredentialCommand.IssueKey key -> CredentialRules.issueKey(context, key);
             case CredentialCommand.AdoptKeys adopt -> CredentialRules.adoptKeys(context, adopt);
+            case CredentialCommand.NoteKeyUse _ -> Decision.of(new Outcome.Done()); // read by PresenceTracker
             case CredentialCommand.AddSecondFactor add -> SecondFactorRules.add(context, add);
             case CredentialCommand.UseSecondFactor use -> SecondFactorRules.checkCode(context, use);
             case CredentialCommand.RemoveSecondFactor(UserId user) -> SecondFactorRules.remove(context, user);

@@ -3,6 +3,7 @@ package dlsms.feature.presence;
 import dlsms.core.model.Actor;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
@@ -12,6 +13,7 @@ import dlsms.core.model.value.TextRule;
 import dlsms.core.rules.presence.DoorAccess;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
+import dlsms.service.DeviceActivity;
 import dlsms.service.Failure;
 import dlsms.service.FailureException;
 import dlsms.service.Gateway;
@@ -29,10 +31,12 @@ final class Doors {
     private static final Logger LOG = LoggerFactory.getLogger(Doors.class);
 
     private final Gateway gateway;
+    private final DeviceActivity deviceActivity;
     private final DeviceKeys keys;
 
     Doors(Gateway gateway) {
         this.gateway = gateway;
+        this.deviceActivity = new DeviceActivity(gateway);
         this.keys = new DeviceKeys(gateway::secretsFor);
     }
 
@@ -61,8 +65,10 @@ final class Doors {
         Instant now = gateway.now();
         return keys.readRoom(key, DeviceKeys.Kind.DOOR, state::user, now).flatMap(lock -> {
             Optional<User> holder = state.userByField(ProfileField.CARD, card);
-            return state.schedule(lock.room())
-                    .map(room -> new AccessCheck(lock, holder, DoorAccess.of(state, room, holder, now)));
+            return state.schedule(lock.room()).map(room -> {
+                deviceActivity.report(lock.account().id(), lock.kind().name(), Scope.of(room.seat()));
+                return new AccessCheck(lock, holder, DoorAccess.of(state, room, holder, now));
+            });
         });
     }
 

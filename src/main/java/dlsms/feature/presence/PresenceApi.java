@@ -25,6 +25,7 @@ import dlsms.wire.v1.AreaPresence;
 import dlsms.wire.v1.ArriveRequest;
 import dlsms.wire.v1.ArriveResponse;
 import dlsms.wire.v1.CreateDeviceKeyRequest;
+import dlsms.wire.v1.Device;
 import dlsms.wire.v1.DeviceKey;
 import dlsms.wire.v1.EmptySeatReport;
 import dlsms.wire.v1.FreePlace;
@@ -33,6 +34,8 @@ import dlsms.wire.v1.GetFreeSeatsRequest;
 import dlsms.wire.v1.GetPresenceStatusRequest;
 import dlsms.wire.v1.GetRoomCalendarRequest;
 import dlsms.wire.v1.GetScreenCodeRequest;
+import dlsms.wire.v1.ListDevicesRequest;
+import dlsms.wire.v1.ListDevicesResponse;
 import dlsms.wire.v1.OpenDoorRequest;
 import dlsms.wire.v1.OpenDoorResponse;
 import dlsms.wire.v1.PresenceServiceGrpc;
@@ -55,6 +58,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     private final Screens screens;
     private final Gates gates;
     private final Doors doors;
+    private final Devices devices;
     private final RoomKeys roomKeys;
     private final RoomCalendars calendars;
     private final Reservations reservations;
@@ -66,6 +70,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
         this.screens = screens;
         this.gates = gates;
         this.doors = new Doors(gateway);
+        this.devices = new Devices(gateway);
         this.roomKeys = new RoomKeys(gateway);
         this.calendars = new RoomCalendars(gateway);
         this.reservations = reservations;
@@ -132,6 +137,31 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                 throw Inputs.badValue(
                         "kind", "kind must be SCREEN or GATE, or one of DOOR, CALENDAR, CALENDAR_WITH_NAMES");
         };
+    }
+
+    @Override
+    public void listDevices(ListDevicesRequest request, StreamObserver<ListDevicesResponse> to) {
+        Replies.send(
+                to,
+                incoming -> ListDevicesResponse.newBuilder()
+                        .addAllDevices(devices.list(incoming.read()).stream()
+                                .map(PresenceApi::toProto)
+                                .toList())
+                        .build());
+    }
+
+    private static Device toProto(Devices.Entry entry) {
+        Devices.Device device = entry.device();
+        var message = Device.newBuilder()
+                .setUserId(device.account().number())
+                .setName(device.name())
+                .setKind(device.kind())
+                .setLastScreen(entry.isLastScreen());
+        device.lastUse()
+                .ifPresent(use -> message.setSeenTime(Convert.timestamp(use.time()))
+                        .setBranch(use.place().branch())
+                        .setArea(use.place().area()));
+        return message.build();
     }
 
     @Override

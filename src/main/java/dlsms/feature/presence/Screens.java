@@ -19,6 +19,7 @@ import dlsms.integration.auth.PresenceCodes;
 import dlsms.net.gate.CallerAddress;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.DeviceActivity;
 import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -38,11 +39,13 @@ public final class Screens {
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(20);
 
     private final Gateway gateway;
+    private final DeviceActivity deviceActivity;
     private final PresenceCodes codes;
     private final DeviceKeys keys;
 
     public Screens(Gateway gateway) {
         this.gateway = gateway;
+        this.deviceActivity = new DeviceActivity(gateway);
         this.codes = new PresenceCodes(gateway::clusterSecret);
         this.keys = new DeviceKeys(gateway::secretsFor);
     }
@@ -93,6 +96,7 @@ public final class Screens {
             recordHeartbeat(found, state);
             return found;
         });
+        deviceActivity.report(screen.account().id(), screen.kind().name(), screen.place());
         Instant now = gateway.now();
         return new Code(
                 screen,

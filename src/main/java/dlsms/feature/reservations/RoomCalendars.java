@@ -18,6 +18,7 @@ import dlsms.integration.language.Language;
 import dlsms.integration.sheet.calendar.CalendarFile;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.DeviceActivity;
 import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import java.nio.charset.StandardCharsets;
@@ -39,10 +40,12 @@ public final class RoomCalendars {
     private static final Duration PAST_EVENT_AGE_MAX = Duration.ofDays(1);
 
     private final Gateway gateway;
+    private final DeviceActivity deviceActivity;
     private final DeviceKeys keys;
 
     public RoomCalendars(Gateway gateway) {
         this.gateway = gateway;
+        this.deviceActivity = new DeviceActivity(gateway);
         this.keys = new DeviceKeys(gateway::secretsFor);
     }
 
@@ -69,8 +72,10 @@ public final class RoomCalendars {
         Instant now = gateway.now();
         return keys.readRoom(key, DeviceKeys.Kind.CALENDAR, state::user, now)
                 .or(() -> keys.readRoom(key, DeviceKeys.Kind.CALENDAR_WITH_NAMES, state::user, now))
-                .flatMap(device -> state.schedule(device.room())
-                        .map(room -> buildFeed(state, room, mayShowNames(device, room), texts, now)));
+                .flatMap(device -> state.schedule(device.room()).map(room -> {
+                    deviceActivity.report(device.account().id(), device.kind().name(), Scope.of(room.seat()));
+                    return buildFeed(state, room, mayShowNames(device, room), texts, now);
+                }));
     }
 
     /**

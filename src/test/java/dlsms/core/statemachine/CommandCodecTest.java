@@ -64,6 +64,7 @@ class CommandCodecTest {
                             new LibraryCommand.InitializeCluster(new Cluster("c1", "a secret".getBytes())),
                             new LibraryCommand.Register("S1", "Zoë \u0000 名", "$2b$12$hash", Role.STAFF),
                             new CredentialCommand.AdoptKeys(new UserId(7), new UserId(3)),
+                            new CredentialCommand.NoteKeyUse(new UserId(7), "SCREEN", new Scope("Main", "Hall")),
                             new LibraryCommand.SetOpeningHours(
                                     Scope.ALL,
                                     Optional.empty(),

@@ -158,7 +158,7 @@ class UniversitySignInFlowTest {
 
     @Test
     @NeedsBrowser
-    void freeTimeOfARoomIsStillSelectedAfterTheSignIn() {
+    void freeTimeOfARoomSurvivesTheSignInAndSigningOutReachesTheProvider() {
         JsonCalls staff = JsonCalls.staff(node);
         staff.ok("PATCH /v1/seats/3", "{'group_room':true,'people':6,'label':'G1'}");
         staff.ok("PATCH /v1/branches/Main Library", "{'public_room_times':true}");
@@ -169,6 +169,12 @@ class UniversitySignInFlowTest {
             browser.press("a[href^='/sign-in']");
             browser.await(".sheet h2", "Room G1");
             browser.await(".sheet .main", "12:00 AM – 2:00 AM");
+
+            browser.press("nav a.to-me");
+            browser.press("button.sign-out");
+            org.awaitility.Awaitility.await().until(() -> !campus.ends.isEmpty());
+            browser.find("a[href^='/sign-in']");
+            assertThat(browser.run(STATUS)).isEqualTo(401L);
         }
     }
 

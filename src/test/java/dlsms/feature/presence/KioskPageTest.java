@@ -105,7 +105,8 @@ class KioskPageTest {
 
         assertThat((Long) browser.ask(BOX + "return Math.ceil(box.bottom)", "[data-action=END]"))
                 .isLessThan(checkInTop);
-        assertThat((Long) browser.ask(BOX + "return Math.floor(box.top)", "button.done")).isGreaterThan(checkInBottom);
+        assertThat((Long) browser.ask(BOX + "return Math.floor(box.top)", "button.done"))
+                .isGreaterThan(checkInBottom);
         assertInWindow("kiosk-stay", "[data-action=END]", ".done-now", "button.done");
     }
 

@@ -100,6 +100,35 @@ class ScreenCodeBrowserTest {
     }
 
     @Test
+    void staffSeeTheScreenAndAreWarnedBeforeTheyRevokeIt() {
+        byStaff("/v1/deviceKeys", Map.of("name", "North <b>gate</b>", "kind", "GATE", "branch", BRANCH));
+        shown("digits");
+        Awaitility.await()
+                .until(() -> node.send(node.byStaff("/v1/devices")).body().contains("seen_time"));
+        browser.resize(1280, 800);
+        Librarian.signIn(node, browser);
+        browser.press("nav [href='#screens']");
+        browser.await(".device-list li:first-child", "Door Check-in screen · " + area + " · " + BRANCH);
+        browser.await(".device-list li:first-child", "Last seen");
+        browser.await(".device-list li:last-child", "North <b>gate</b>");
+        browser.await(".device-list li:last-child", "Not seen");
+        for (int[] size : new int[][] {{360, 600}, {390, 720}, {1280, 800}}) {
+            browser.resize(size[0], size[1]);
+            browser.ask("document.querySelector('.device-list').scrollIntoView()");
+            alice.check("presence-devices-" + size[0]);
+        }
+
+        browser.press(".device-list li:first-child button");
+        browser.await("dialog .warning", "This is the last check-in screen of an area");
+        alice.check("presence-last-screen");
+        browser.press("dialog .main");
+        browser.awaitNo(".device-list li:nth-child(2)");
+        String body = new Gson().toJson(Map.of("key", key));
+        assertThat(node.send(post(node.request("/v1/presence:code"), body)).body())
+                .contains("DEVICE_KEY_INVALID");
+    }
+
+    @Test
     void checkInAcceptsOnlyTheCurrentNumericCode() {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.signIn("/#mine");

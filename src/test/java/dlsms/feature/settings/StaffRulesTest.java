@@ -95,7 +95,7 @@ class StaffRulesTest {
         browser.set("dialog [name=area]", SILENT);
         checkLayout("key-form");
         browser.pressText("Create key");
-        browser.await("dialog", "api:Door 1");
+        browser.await("dialog", "Key for Door 1");
         checkLayout("key");
         String address = browser.find(".device-key").getText();
         assertThat(address).startsWith(node.uri("/hall/here.html#key=").toString());
@@ -131,7 +131,7 @@ class StaffRulesTest {
             checkLayout("room-key-form");
         }
         browser.pressText("Create key");
-        browser.await("dialog", "api:Room device");
+        browser.await("dialog", "Key for Room device");
         checkLayout("room-key");
         return browser.find(".device-key").getText();
     }

@@ -1,6 +1,7 @@
 package dlsms.core.model.command;
 
 import dlsms.core.model.IssuedKey;
+import dlsms.core.model.Scope;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.UserId;
@@ -18,6 +19,20 @@ public sealed interface CredentialCommand extends LibraryCommand.FeatureCommand,
         @Override
         public Level requiredLevel() {
             return Behaviour.KEY_ADOPTION.level();
+        }
+    }
+
+    /**
+     * Tells all nodes that a device has used its key. It changes no record.
+     *
+     * @param kind the kind of device, as in {@link IssuedKey}
+     * @param place the branch or area of the device, or {@link Scope#ALL} if its key names none
+     */
+    record NoteKeyUse(UserId user, String kind, Scope place) implements CredentialCommand, LibraryCommand.StaffOnly {
+
+        @Override
+        public Level requiredLevel() {
+            return Behaviour.DEVICE_ACTIVITY.level();
         }
     }
 

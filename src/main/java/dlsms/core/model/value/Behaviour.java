@@ -10,6 +10,8 @@ package dlsms.core.model.value;
 public enum Behaviour {
     /** Administrators can adopt API keys. */
     KEY_ADOPTION(Level.SEVEN),
+    /** The log tells all nodes when a device has used its key. */
+    DEVICE_ACTIVITY(Level.SEVEN),
     /** A key can't be issued while a key with its number is out for another place of the same area. */
     UNIQUE_LOAN_KEYS(Level.SEVEN),
     /** An import ends the password of a self-registered account. */

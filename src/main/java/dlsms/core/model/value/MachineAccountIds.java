@@ -10,7 +10,10 @@ public final class MachineAccountIds {
 
     private static final String NORMALIZED_PROGRAM_PREFIX = TypedText.comparisonKey(PROGRAM_PREFIX);
 
-    private static final String DISPLAY_PREFIX = TypedText.comparisonKey(PROGRAM_PREFIX + "display:");
+    /** The prefix that the staff pages give the account of a display of free seats. */
+    public static final String DISPLAY_PREFIX = PROGRAM_PREFIX + "display:";
+
+    private static final String NORMALIZED_DISPLAY_PREFIX = TypedText.comparisonKey(DISPLAY_PREFIX);
 
     /** The format of the ID that a screen generates for itself. */
     private static final Pattern SCREEN_PATTERN = Pattern.compile("SCREEN-[0-9A-Z]{10,}");
@@ -23,7 +26,7 @@ public final class MachineAccountIds {
 
     /** Returns whether the account belongs to a public display of free seats, which must not change anything. */
     public static boolean isReadOnly(String studentId) {
-        return isScreen(studentId) || TypedText.comparisonKey(studentId).startsWith(DISPLAY_PREFIX);
+        return isScreen(studentId) || TypedText.comparisonKey(studentId).startsWith(NORMALIZED_DISPLAY_PREFIX);
     }
 
     public static boolean isScreen(String studentId) {

@@ -8,13 +8,17 @@ import { isRoom } from '../../shared/domain/availability.js';
 import { copyableText } from '../../shared/ui/copy.js';
 import { areaChoices, checkbox, field, form, seatChoices, select, inputValue } from '../common/components.js';
 import { areaName, attempt, desk, may, showDialog, branchPath, show } from '../common/desk.js';
-import { loadPageData, withPageData } from '../common/view-state.js';
+import { isLoaded, loadPageData, reloadPageData, withPageData } from '../common/view-state.js';
 import { dayAndTime } from '../reservations/reservation.js';
+import { deviceListCard, loadDevices } from './device-list.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 
 /** @type {Schemas['PresenceStatus'] | undefined} */
 let status;
+
+/** @type {Schemas['Device'][]} */
+let devices = [];
 
 /** The area whose plan the display shows, or empty for the free seats of all areas. */
 let displayedArea = '';
@@ -22,8 +26,10 @@ let displayedArea = '';
 async function refresh() {
   const { branch } = desk;
   const answer = branch ? await ask(`${branchPath(branch)}/presence`) : undefined;
+  const allDevices = may('administer') ? await loadDevices() : [];
   if (branch === desk.branch) {
     status = answer;
+    devices = allDevices;
   }
 }
 
@@ -54,7 +60,8 @@ export const screensPage = {
         <section class="card"><h2>${say('screens.kiosk')}</h2><p>${say('screens.kiosk-how')}</p>
           ${copyableText(`${location.origin}/hall?kiosk&${branch}`)}</section>
         ${withPageData(() => (status ? presenceCard(status) : nothing))}
-        ${seatChoices(isRoom).length ? roomDevicesCard() : nothing}</div>`;
+        ${seatChoices(isRoom).length ? roomDevicesCard() : nothing}
+        ${isLoaded() && devices.length ? deviceListCard(devices) : nothing}</div>`;
   },
 };
 
@@ -76,7 +83,7 @@ const openDisplayKeyDialog = () =>
         send: async ({ name, days }) => {
           const body = { name: `display:${name}`, role: 'STUDENT', staff_of: {}, days: Number(days) };
           const { token, expire_time: expiry } = await ask('/v1/apiKeys', { verb: 'POST', body });
-          showKey(body.name, expiry, { how: say('screens.display-key-how'), text: `${displayAddress()}#key=${token}` });
+          showKey(name, expiry, { how: say('screens.display-key-how'), text: `${displayAddress()}#key=${token}` });
         },
       },
     ),
@@ -188,14 +195,14 @@ async function createKey(device) {
 
 /** @param {string} name @param {string} expiry @param {{how: string, text: string}} instruction */
 function showKey(name, expiry, { how, text }) {
+  reloadPageData();
   showDialog(() =>
     form(
       say('staff.key-of', { name }),
       html`
     <p>${how}</p>
     ${copyableText(text, 'device-key')}
-    <p>${say('staff.key-once', { day: formatLastDay(parseTime(expiry)) })}</p>
-    <p>${say('staff.key-withdraw', { account: `api:${name.replace(/^api:/i, '')}` })}</p>`,
+    <p>${say('staff.key-once', { day: formatLastDay(parseTime(expiry)) })}</p>`,
     ),
   );
   /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
