@@ -55,6 +55,7 @@ class SuggestionsPageTest {
         browser.pressText("Window");
 
         browser.await(".none button", "1 seat is free in Studio");
+        browser.await(".none p", "Nothing here matches your filters.");
         assertThat(browser.texts(".none .wait")).isEmpty();
         alice.check("other-area-with-features");
     }

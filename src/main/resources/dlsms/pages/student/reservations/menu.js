@@ -81,7 +81,10 @@ async function loadOptions(group) {
   ]);
   /** @type {SeatAction[]} */
   const actions = answer.reservation_id === reservation.id ? answer.actions : [];
-  return { actions: [{ kind: 'EXTEND', allowed: !refusal, ...refusal }, ...actions], ends };
+  return {
+    actions: [{ kind: 'EXTEND', allowed: !refusal, reason: '', text: '', details: {}, ...refusal }, ...actions],
+    ends,
+  };
 }
 
 /**

@@ -169,10 +169,14 @@ export const noFreeSeatView = (wish, seats, offersAreas) => html`
     wish.closing < wish.until
       ? laterStartButton(wish.closing)
       : html`
-    ${sameAreaSuggestion(
-      wish,
-      seats.filter((each) => each.fits),
-    )}
+    ${
+      seats.some((each) => each.fits)
+        ? sameAreaSuggestion(
+            wish,
+            seats.filter((each) => each.fits),
+          )
+        : html`<p>${say('out.no-match')}</p>`
+    }
     ${offersAreas ? otherAreaSuggestion(wish) : nothing}
     ${
       mine.waiting.length || areSeatsClosed(seats, wish.from) || !seats.some((each) => each.fits)
