@@ -320,20 +320,22 @@ class StudentPageAccuracyTest {
         alice.othersTake(FIRST_SEAT, start.plus(Duration.ofHours(2)), Duration.ofHours(1));
         alice.signIn("/#mine");
         browser.press(".entry");
-        browser.await(".choices .end", "until 2:00 PM");
-        assertThat(browser.texts(".choices .end small")).containsExactly("until 2:00 PM");
+        browser.await(".choices .end", "until 1:30 PM");
+        assertThat(browser.texts(".choices .end small")).containsExactly("until 1:30 PM");
         browser.press(".choices .end");
         browser.find(".ends");
-        assertThat(browser.texts(".ends button")).containsExactly("1:15 PM", "1:30 PM", "1:45 PM", "2:00 PM");
+        assertThat(browser.texts(".ends button")).containsExactly("1:15 PM", "1:30 PM");
 
+        alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":200}");
         browser.press(".ends button:last-child");
 
-        browser.await(".lifted .notice button", "Extend by 30 min"); // the rest of the quota
+        browser.await(".lifted .notice button", "Extend by 20 min"); // the rest of the quota
         alice.check("refused-extension");
         browser.press(".notice button");
         browser.awaitNo(".lifted");
-        assertThat(lengths()).containsExactly(Duration.ofHours(2), Duration.ofMinutes(90));
-        alice.othersTake(FIRST_SEAT, start.plus(Duration.ofMinutes(90)), Duration.ofMinutes(30));
+        assertThat(lengths()).containsExactly(Duration.ofHours(2), Duration.ofMinutes(80));
+        alice.staff("/v1/bookingRules:set", "{}");
+        alice.othersTake(FIRST_SEAT, start.plus(Duration.ofMinutes(80)), Duration.ofMinutes(30));
         alice.open("/?#mine");
         browser.press(".entry");
         browser.press(".choices .end");
