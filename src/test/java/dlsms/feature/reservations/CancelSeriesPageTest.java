@@ -74,7 +74,7 @@ class CancelSeriesPageTest {
 
         browser.press(".undo .again");
 
-        browser.await("[role=alert]", "This worked for 6 of 7 reservations.");
+        browser.await("[role=alert]", "This worked for 6 of the 7.");
         browser.find(".mine");
         assertThat(alice.reservations()).hasSize(6);
     }

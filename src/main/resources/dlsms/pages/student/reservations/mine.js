@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatDayAndTime, formatDatedPeriod, parseTime } from '../../shared/base/times.js';
-import { say } from '../../shared/base/words.js';
+import { say, sayCount } from '../../shared/base/words.js';
 import { hasOffer } from '../../shared/domain/availability.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { idsOfClosureNotices } from '../state/closures.js';
@@ -118,7 +118,7 @@ function noticeItem(notices, isClosure) {
   ];
   return html`
     <li><details><summary><span title=${text}>${
-      others.length ? html`<b>${say('news.several', { count: others.length + 1 })}</b> ` : nothing
+      others.length ? html`<b>${sayCount('news.several', notices.length)}</b> ` : nothing
     }${text}</span></summary>
       ${periods}<small>${details.filter(Boolean).join(' · ')}</small></details></li>`;
 }
