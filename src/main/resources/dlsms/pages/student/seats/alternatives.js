@@ -121,7 +121,8 @@ export const areSeatsClosed = (seats, at) =>
 /** The exact start of the latest question. It is not part of the subject, because "now" moves on. */
 let askedStart = new Date();
 
-const readPossibleAreas = createReader(async (path) => {
+const readPossibleAreas = createReader(async (subject) => {
+  const [path] = subject.split(' ');
   /** @type {{areas: import('../state/types.js').Schemas['PossibleArea'][]}} */
   const { areas } = await ask(`${path}&start_time=${askedStart.toISOString()}`);
   return areas;
@@ -129,7 +130,7 @@ const readPossibleAreas = createReader(async (path) => {
 
 /**
  * Suggests the area with the most suitable seats. The server is asked only if another area has a free seat at all, and
- * again when such areas change.
+ * again when such areas, the hours or the rules change.
  * @param {Wish} wish
  */
 function otherAreaSuggestion(wish) {
@@ -149,8 +150,8 @@ function otherAreaSuggestion(wish) {
   ]);
   askedStart = wish.from;
   const best = readPossibleAreas({
-    subject: `${branchPath(place.branch)}/possibleAreas?${query}`,
-    version: [selection.start, ...areasWithFreeSeats].join(),
+    subject: [`${branchPath(place.branch)}/possibleAreas?${query}`, selection.start, ...areasWithFreeSeats].join(' '),
+    version: place.rules,
   }).value?.find(({ area }) => areasWithFreeSeats.has(area));
   return best
     ? html`<button @click=${() => watchArea(best.area)}>
