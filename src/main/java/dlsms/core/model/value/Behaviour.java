@@ -36,6 +36,8 @@ public enum Behaviour {
     RECORDED_AVAILABILITY(Level.SEVEN),
     /** A reservation that loses its seat moves to a similar one in any area of its branch, unless staff cancel all. */
     REPLACEMENT_SEATS(Level.SEVEN),
+    /** No two waitlist entries of a user have the same creation time. */
+    DISTINCT_ENTRY_TIMES(Level.SEVEN),
     /** An account records its former groups, for reports of the past. */
     FORMER_GROUPS(Level.SEVEN),
     /** A user can be in several groups. */

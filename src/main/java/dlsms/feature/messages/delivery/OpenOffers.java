@@ -10,6 +10,7 @@ import dlsms.feature.messages.text.MessageContent.SeatLocation;
 import dlsms.feature.messages.text.OfferTerms;
 import dlsms.feature.reservations.OfferEffects;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -30,7 +31,7 @@ final class OpenOffers {
                         || entry.requestedPeriod()
                                 .flatMap(span -> state.findOverlapping(seat, span.from(notice.time())))
                                 .isEmpty())
-                .findFirst();
+                .min(Comparator.comparing(entry -> entry.offer().isEmpty())); // entries of 1.2 can share their time
     }
 
     static PersonalNotice withDeadlineOf(PersonalNotice notice, WaitlistEntry entry) {

@@ -49,7 +49,7 @@ final class OfferLinkPlanner {
         this.link = context.link();
         this.now = context.now();
         this.seatId = new SeatId(link.target());
-        // A draw can create several entries of one user at the same moment.
+        // Entries that a draw of 1.2 has made for one user can share their time.
         this.entry = state.waitlistOf(link.user()).stream()
                 .filter(each -> each.created().equals(link.targetTime()))
                 .min(Comparator.comparing((WaitlistEntry each) ->

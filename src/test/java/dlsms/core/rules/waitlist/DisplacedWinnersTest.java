@@ -75,6 +75,19 @@ class DisplacedWinnersTest {
         assertThat(loser.offeredSeats()).containsExactly(TABLE);
     }
 
+    /** Messages and links identify an entry by its user and this time. */
+    @Test
+    void entriesFromOneClosureHaveDistinctCreationTimes() {
+        accepted(unlucky.reserves(DESK, campus.from("2026-03-03 18:00", "20:00")));
+
+        closeDesk(Library.maintenance(true));
+
+        assertThat(library.state.waitlistOf(unlucky.id()))
+                .extracting(WaitlistEntry::created)
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+    }
+
     @Test
     void shortenedWinWaitsForTheLostPart() {
         Slot afternoon = campus.from("2026-03-03 14:00", "17:00");
