@@ -21,8 +21,9 @@ final class Sleep {
         this.pages = pages;
     }
 
+    /** A student who sleeps by a wrong time zone is awake as soon as staff correct it. */
     boolean isAsleep() {
-        return isAsleep;
+        return isAsleep && pages.calendar().zone().zone().equals(zone);
     }
 
     /** Falls asleep or wakes up. */

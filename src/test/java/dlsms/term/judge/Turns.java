@@ -4,6 +4,7 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.Offer;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.command.MessagingCommand;
@@ -73,7 +74,10 @@ final class Turns {
 
     /** Returns when the next user must be told. An outage can delay that. */
     Instant end(Notifications.Notification told) {
-        Instant end = ends.get(told.entry().id());
+        // The night can end later in a new time zone.
+        Instant end = told.entry().offer().filter(Offer::isStanding).isPresent()
+                ? later(ends.get(told.entry().id()), endByDay(told, told.time(), DEFAULT_LENGTH))
+                : ends.get(told.entry().id());
         Instant outageEnd = observations.state.outageEnd();
         if (outageEnd.isAfter(told.time())) {
             end = later(

@@ -328,8 +328,13 @@ final class WasteCheck {
             return false;
         }
         var later = new Vacancy(Occasion.END_OF_LIMIT, vacancy.seat(), vacancy.slot(), Optional.empty());
+        // While a turnover keeps the seat, the rules count the limit with the entry's whole period. No time is lost.
+        boolean awaitsTurnover = entry.requestedPeriod()
+                .filter(period -> period.from(observations.now()).start().isBefore(wanted.start()))
+                .isPresent();
         why.possibleFrom()
                 .filter(end -> LIMITS_THAT_END.contains(why.refusal()) && end.isAfter(observations.now()))
+                .map(end -> awaitsTurnover && end.isBefore(wanted.start()) ? wanted.start() : end)
                 .filter(end ->
                         end.isBefore(vacancy.slot().end()) && limitChecks.add(List.of(entry.id(), later.seat(), end)))
                 .ifPresent(end -> checkAt(
