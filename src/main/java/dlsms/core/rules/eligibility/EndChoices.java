@@ -39,9 +39,7 @@ public record EndChoices(BookingRules rules, Calendar calendar, Instant after) {
                 .toList();
     }
 
-    /**
-     * Returns the minutes between two coarse ends, latest first. A quota or the next reservation can begin at any minute.
-     */
+    /** Returns the minutes between two coarse ends, latest first, because a limit can be reached at any minute. */
     public List<Instant> between(Instant earlier, Instant later) {
         if (rules.textValue(BookingRule.SLOTS).isPresent()) {
             return List.of();
