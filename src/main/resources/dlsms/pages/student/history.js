@@ -5,6 +5,7 @@
 
 import { closeSheet } from './seats/dock.js';
 import * as place from './state/place.js';
+import { isDigitsFormShown, stopAsking } from './state/proof.js';
 import { isPlanningAhead } from './state/requested-period.js';
 import * as route from './state/route.js';
 import * as selection from './state/selection.js';
@@ -23,6 +24,7 @@ let storedTime = '';
 
 const isSheetOpen = () =>
   document.querySelector('.lifted')
+  || isDigitsFormShown()
   || (session.user && route.tab === 'seats' && !route.desk && (selection.isPickingTime || selection.chosen));
 
 const timeToStore = () => ({
@@ -50,6 +52,7 @@ export function leaveSheet() {
   const hasLeftSheet = sheetAddress === location.href && !history.state?.isSheet;
   sheetAddress = currentSheetAddress();
   if (hasLeftSheet && isSheetOpen()) {
+    stopAsking();
     closeSheet();
     selection.clearSeat(); // close both sheets: browsers skip history entries added without a user gesture
   } else if (hasLeftSheet) {

@@ -63,9 +63,19 @@ class UndoWithCodeTest {
 
     @Test
     void scanInAnotherTabCompletesTheUndo() {
-        browser.ask("void window.open(arguments[0])", "/#here/" + scanCode());
+        browser.ask("void (window.other = window.open(arguments[0]))", "/#here/" + scanCode());
 
         assertRestored();
+        browser.awaitThat("return /Code received|checked in/i.test(other.document.querySelector('h1')?.textContent)");
+    }
+
+    @Test
+    void browsersBackButtonClosesTheForm() {
+        browser.ask("history.back()");
+
+        browser.awaitNo("[name=digits]");
+        browser.await("h1", "My seats");
+        browser.find(".undo .again");
     }
 
     @Test

@@ -234,8 +234,8 @@ export const reserve = (seat, from, until, people) =>
  * @param {string} [digits]
  * @returns {Promise<void>}
  */
-export const actWithProof = (work, digits) =>
-  act(() => withProof(work, digits, (enteredDigits) => actWithProof(work, enteredDigits)));
+export const actWithProof = (work, digits, isCheckIn = false) =>
+  act(() => withProof(work, digits, (enteredDigits) => actWithProof(work, enteredDigits, isCheckIn), isCheckIn));
 
 /** @param {Seat} seat @param {Date} until */
 export const sitDown = (seat, until) =>
@@ -415,15 +415,19 @@ function ignoreDuringUpgrade(error) {
 
 /** @param {Reservation[]} group reservations for the same time @param {'check_in' | 'step_away'} change */
 export const changePresence = (group, change) =>
-  actWithProof(async (code) => {
-    const results = await changeAllowed(group, change, code);
-    rememberSeat(group[0].seat_id);
-    if (change === 'step_away' && !results.some((each) => each.away)) {
-      feedback.showNotice(say('mine.said-no-break'));
-      return '';
-    }
-    return say(change === 'check_in' ? 'mine.said-there' : 'mine.said-away', groupTextValues(group));
-  });
+  actWithProof(
+    async (code) => {
+      const results = await changeAllowed(group, change, code);
+      rememberSeat(group[0].seat_id);
+      if (change === 'step_away' && !results.some((each) => each.away)) {
+        feedback.showNotice(say('mine.said-no-break'));
+        return '';
+      }
+      return say(change === 'check_in' ? 'mine.said-there' : 'mine.said-away', groupTextValues(group));
+    },
+    undefined,
+    change === 'check_in',
+  );
 
 /**
  * Cancels reservations, or checks out if the user is checked in.

@@ -14,7 +14,7 @@ import * as mine from '../state/mine.js';
 import { locationText } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
-import { endArrival, exchangeCode, proof } from '../state/proof.js';
+import { endArrival, exchangeCode, proof, stopAsking } from '../state/proof.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
 import * as session from '../state/session.js';
@@ -60,6 +60,9 @@ const dueElsewhere = ({ ticket }) =>
 
 /** @param {Scan} scan */
 function nothingDueText(scan) {
+  if (scan.isForOtherTab) {
+    return say('here.other-tab');
+  }
   const [elsewhere] = dueElsewhere(scan);
   return elsewhere ? say('here.elsewhere', { place: locationText(elsewhere) }) : say('here.nothing');
 }
@@ -112,6 +115,9 @@ function result(scan) {
       ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
       : html`<h1>${say('nav.here')}</h1>${mySeatsButton()}`;
   }
+  if (problem?.reason === 'NOTHING_DUE' && scan.isForOtherTab) {
+    return html`<h1>${nothingDueText(scan)}</h1>${mySeatsButton()}`;
+  }
   if (problem?.reason === 'NOTHING_DUE' && dueElsewhere(scan).length) {
     return html`<h1>${nothingDueText(scan)}</h1><p>${say('here.go-there')}</p>${mySeatsButton()}`;
   }
@@ -146,7 +152,7 @@ export function digitsPage() {
     queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.digits input'))?.focus());
   }
   const cancel = () => {
-    proof.asked = undefined;
+    stopAsking();
     feedback.clearNotice();
     show();
   };

@@ -14,6 +14,7 @@ import * as route from './route.js';
  * @typedef {object} Scan
  * @property {string} [code]
  * @property {Ticket} [ticket]
+ * @property {boolean} [isForOtherTab] whether an action in another tab was waiting for it
  * @property {Problem} [problem] why the scan or the check-in failed
  * @property {import('./types.js').Reservation[]} [arrived] the reservations that are checked in
  */
@@ -24,23 +25,35 @@ const pendingScanKey = 'dlsms.arriving';
 /** Storage key for the latest ticket. It is shared by all tabs, because a camera app opens desk codes in a new tab. */
 const latestScanKey = 'dlsms.ticket';
 
+/** Storage key that tells other tabs that an action other than a check-in is waiting for a code, and since when. */
+const waitingActionKey = 'dlsms.awaits-code';
+const waitingMillisMax = 300_000;
+
 export const proof = {
   /** @type {Scan | undefined} */
   scan: undefined,
   /**
    * The action that is waiting for the user to enter the screen's digits.
-   * @type {{visit: number, send: (digits: string) => unknown} | undefined}
+   * @type {{visit: number, send: (digits: string) => unknown, isCheckIn?: boolean} | undefined}
    */
   asked: undefined,
 };
 
-// A camera app opens the screen's code in another tab.
+// A camera app opens the screen's code in another tab. That tab checks in, and leaves other actions to this one.
 addEventListener('storage', ({ key }) => {
   const ticket = key === latestScanKey && isDigitsFormShown() && validScanProof();
-  if (ticket) {
+  if (ticket && proof.asked?.isCheckIn) {
+    stopAsking();
+    show();
+  } else if (ticket) {
     proof.asked?.send(ticket);
   }
 });
+
+export function stopAsking() {
+  proof.asked = undefined;
+  localStorage.removeItem(waitingActionKey);
+}
 
 /**
  * Removes a screen's code from the URL. The code completes the action that is waiting for one, or else is exchanged for
@@ -67,7 +80,7 @@ export function handleScanUrl() {
 /** @param {string} code */
 export async function exchangeCode(code) {
   /** @type {Scan} */
-  const scan = { code };
+  const scan = { code, isForOtherTab: Date.now() - Number(localStorage.getItem(waitingActionKey)) < waitingMillisMax };
   proof.scan = scan;
   try {
     scan.ticket = await ask('/v1/presence:scan', { verb: 'POST', body: { code }, token: '' });
@@ -115,24 +128,27 @@ export const isDigitsFormShown = () => proof.asked?.visit === route.visit;
  * @param {string | undefined} digits the digits that the user entered
  * @param {(digits: string) => unknown} send retries the action
  */
-export async function withProof(work, digits, send) {
+export async function withProof(work, digits, send, isCheckIn = false) {
   const visit = route.visit;
   const scanTicket = validScanProof();
   for (const code of digits ? [digits] : scanTicket ? [undefined, scanTicket] : [undefined]) {
     try {
       const message = await work(code);
-      proof.asked = undefined;
+      stopAsking();
       return message;
     } catch (error) {
       if (digits && error instanceof Problem && error.allowsAnotherCode) {
         throw error;
       }
       if (!(error instanceof Problem && error.reason.startsWith('CODE_'))) {
-        proof.asked = undefined;
+        stopAsking();
         throw error;
       }
     }
   }
-  proof.asked = { visit, send };
+  proof.asked = { visit, send, isCheckIn };
+  if (!isCheckIn) {
+    localStorage.setItem(waitingActionKey, String(Date.now()));
+  }
   return say('here.how');
 }
