@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
 import { refusalText } from '../shared/api/refusals.js';
-import { formatEnd, libraryNow, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
+import { formatEnd, inZone, libraryNow, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
 import { byName, say } from '../shared/base/words.js';
 import { textContext, isRoom, mergedPeriods, seatLabel } from '../shared/domain/availability.js';
 import { nearestEnd, offeredEnds } from '../shared/domain/booking-times.js';
@@ -52,7 +52,7 @@ export class KioskVisit {
     this.token = token;
     this.branch = branch;
     this.userName = '';
-    /** @type {{reservation: Reservation, label: string, place: string, actions: SeatActions}[]} */
+    /** @type {{reservation: Reservation, label: string, place: string, zone: string, actions: SeatActions}[]} */
     this.mine = [];
     /** @type {Seat[]} */
     this.availableSeats = [];
@@ -107,13 +107,15 @@ export class KioskVisit {
       nextReservations.map(async (reservation) => {
         const seat = `/v1/seats/${reservation.seat_id}`;
         const { branch = '', area = '' } = reservation;
-        const [{ label }, actions, itsBranch] = await Promise.all([
+        const itsPath = `/v1/branches/${encodeURIComponent(branch)}`;
+        const [{ label }, actions, itsBranch, { time_zone: zone }] = await Promise.all([
           this.ask(seat),
           this.ask(`${seat}/actions`),
-          branch === this.branch ? { areas } : this.ask(`/v1/branches/${encodeURIComponent(branch)}/areas`),
+          branch === this.branch ? { areas } : this.ask(`${itsPath}/areas`),
+          branch === this.branch ? hours : this.ask(`${itsPath}/openDays?day_count=1`),
         ]);
         const place = [findPlace(itsBranch.areas, area)?.name ?? area, findPlace(branches, branch)?.name ?? branch];
-        return { reservation, label: label || String(reservation.seat_id), place: place.join(' · '), actions };
+        return { reservation, label: label || String(reservation.seat_id), place: place.join(' · '), zone, actions };
       }),
     );
     const { seats } = hasStartedReservation(mine)
@@ -156,7 +158,7 @@ export class KioskVisit {
       return this.shorterStayView(this.shorterStay, isBusy, attempt);
     }
     return html`
-      ${this.mine.map((each) => this.card(each, isBusy, attempt))}
+      ${this.mine.map((each) => inZone(each.zone, () => this.card(each, isBusy, attempt)))}
       ${hasStartedReservation(this.mine) ? nothing : this.freeSeatsView(isBusy, attempt)}`;
   }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,6 +109,20 @@ class KioskPageTest {
         assertThat((Long) browser.ask(BOX + "return Math.floor(box.top)", "button.done"))
                 .isGreaterThan(checkInBottom);
         assertInWindow("kiosk-stay", "[data-action=END]", ".done-now", "button.done");
+    }
+
+    @Test
+    void reservationInAnotherLibraryHasThatLibrarysTimes() {
+        staff.ok("POST /v1/openingHours:set", "{'branch':'Main Library','time_zone':'Etc/GMT+6'}");
+        Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(2 * 24 + 16));
+        staff.ok(
+                "POST /v1/reservations",
+                "{'user':'%d','seat_id':1,'start_time':'%s','end_time':'%s'}"
+                        .formatted(ALICE, start, start.plusSeconds(5_400)));
+
+        signIn("/hall?kiosk&branch=Science%20Library");
+
+        browser.await(".card", "11:30");
     }
 
     @Test
