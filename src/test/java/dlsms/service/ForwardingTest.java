@@ -158,18 +158,19 @@ class ForwardingTest {
     @Tier.All
     void tenThousandCallsWaitForALeaderAndFurtherOnesAreRefused() {
         int waitingMax = NodeSettings.Limits.DEFAULT.proposalsMax();
-        int refusedCount = 500;
+        int surplusCount = 500;
+        int overshootMax = Runtime.getRuntime().availableProcessors() - 1; // the limit is checked without a lock
         leader.andThenAlways(DONE);
         isLeaderUp.set(false);
         await().until(() -> one.node().leader().isEmpty());
 
-        List<CompletableFuture<String>> calls = IntStream.range(0, waitingMax + refusedCount)
+        List<CompletableFuture<String>> calls = IntStream.range(0, waitingMax + surplusCount)
                 .mapToObj(number ->
                         new Call(STAFF, "probe " + number, Duration.ofMinutes(5), Call.Freshness.LINEARIZABLE))
                 .map(call -> UseCaseCalls.start(
                         () -> one.upkeep.probe().submit(call, "x", "").text()))
                 .toList();
-        await().until(() -> calls.stream().filter(CompletableFuture::isDone).count() >= refusedCount);
+        await().until(() -> calls.stream().filter(CompletableFuture::isDone).count() >= surplusCount - overshootMax);
         Map<Boolean, List<CompletableFuture<String>>> byDone =
                 calls.stream().collect(Collectors.partitioningBy(CompletableFuture::isDone));
         isLeaderUp.set(true);
@@ -178,7 +179,7 @@ class ForwardingTest {
                 .allSatisfy(
                         call -> assertThat(failure(() -> Blocking.await(call))).isInstanceOf(Failure.Busy.class));
         assertThat(byDone.get(false))
-                .hasSizeBetween(9_900, waitingMax)
+                .hasSizeBetween(9_900, waitingMax + overshootMax)
                 .allSatisfy(call -> assertThat(call.join()).isEqualTo("x"));
     }
 

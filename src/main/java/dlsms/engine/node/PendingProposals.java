@@ -240,6 +240,7 @@ final class PendingProposals {
         }
     }
 
+    /** Takes no lock, so each thread that proposes at the same moment can exceed a limit by one proposal. */
     private Optional<ProposalOutcome> checkLimits(byte[] command, Deadline deadline) {
         if (isClosed || deadline.isExpired(ports.clock())) {
             return Optional.of(new ProposalOutcome.Refused(isClosed ? "the node is closing" : "the deadline passed"));
