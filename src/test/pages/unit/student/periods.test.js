@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import * as place from '/student/state/place.js';
 import * as selection from '/student/state/selection.js';
-import { latestEnd } from '/shared/domain/booking-times.js';
+import { latestEnd, lengthMax } from '/shared/domain/booking-times.js';
 import { daysAfter, possibleEnds } from '/shared/domain/slots.js';
 import {
   canReserve,
@@ -97,6 +97,13 @@ test('a reservation ends with one of the back-to-back slots, also after midnight
   assert.deepEqual(possibleEnds(rules, at('04T01:00')), [+at('04T02:00')]);
   assert.deepEqual(possibleEnds(rules, at('04T16:00')), []);
   assert.equal(possibleEnds({}, at('04T09:00')), undefined);
+});
+
+test('a stay past midnight is limited by the second day’s own quota', () => {
+  const stay = { from: at('04T23:30'), isNow: false, rules: { minutes_max: 480, day_minutes_max: 300 } };
+  assert.equal(lengthMax(stay), 330 * 60_000);
+  assert.equal(lengthMax({ ...stay, rulesAfterMidnight: {} }), 480 * 60_000);
+  assert.equal(lengthMax({ ...stay, rules: {}, rulesAfterMidnight: { day_minutes_max: 120 } }), 150 * 60_000);
 });
 
 for (const [start, end] of [

@@ -26,6 +26,7 @@ import { clockShiftMillis, daysAfter, elapsedMillisMax, possibleEnds, slotsOn } 
  * @property {Date} from
  * @property {boolean} isNow whether it starts at once
  * @property {BookingRules} rules
+ * @property {BookingRules} [rulesAfterMidnight]
  * @property {number} closing the next closing time, which ends a fixed slot early
  */
 
@@ -193,6 +194,7 @@ export const stayFrom = ({ days, openPeriods, rulesOn }, from, isNow) => ({
   from,
   isNow,
   rules: rulesOn(openingDate(days, from)),
+  rulesAfterMidnight: rulesOn(openingDate(days, toInstant(daysAfter(isoDate(from), 1), '00:00'))),
   closing: +nextClosing(openPeriods, from),
 });
 
@@ -229,17 +231,21 @@ export const lengthMin = ({ rules }) => Math.max(rules.minutes_min ?? 0, offered
 
 /**
  * Returns the longest duration that the rules allow. No day can have more than a whole quota, but a stay that crosses
- * midnight may count towards two.
+ * midnight may count towards two, and the second day may have another daily quota.
  * @param {Stay} stay
  */
-export function lengthMax({ from, isNow, rules }) {
-  const quotas = [rules.day_minutes_max, rules.week_minutes_max, rules.month_minutes_max, rules.term_minutes_max];
-  const quotaMinutes = isNow && rules.sitting_down_is_free ? [] : quotas.map((each) => each ?? Infinity);
-  const dailyLimitMillis = Math.min(...quotaMinutes) * minute;
-  const millisToMidnight = dailyLimitMillis < Infinity ? +toInstant(daysAfter(isoDate(from), 1), '00:00') - +from : 0;
+export function lengthMax({ from, isNow, rules, rulesAfterMidnight = rules }) {
+  const longerQuotas = [rules.week_minutes_max, rules.month_minutes_max, rules.term_minutes_max];
+  const [firstDayMax, secondDayMax] = [rules, rulesAfterMidnight].map(({ day_minutes_max: quota }) =>
+    isNow && rules.sitting_down_is_free
+      ? Infinity
+      : Math.min(...[quota, ...longerQuotas].map((each) => each ?? Infinity)) * minute,
+  );
+  const hasQuota = Math.min(firstDayMax, secondDayMax) < Infinity;
+  const millisToMidnight = hasQuota ? +toInstant(daysAfter(isoDate(from), 1), '00:00') - +from : 0;
   return Math.min(
     elapsedMillisMax(rules, from, rules.minutes_max ?? dayMinutes),
-    millisToMidnight <= dailyLimitMillis ? millisToMidnight + dailyLimitMillis : dailyLimitMillis,
+    millisToMidnight <= firstDayMax ? millisToMidnight + secondDayMax : firstDayMax,
   );
 }
 
