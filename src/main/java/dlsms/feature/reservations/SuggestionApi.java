@@ -50,13 +50,13 @@ public final class SuggestionApi extends SuggestionServiceGrpc.SuggestionService
                     .map(number -> reservation(call, number))
                     .toList();
             Reservation first = group.getFirst();
-            Suggestions.Ends ends = request.hasStartTime()
-                    ? suggestionsFor(call)
-                            .endsAfterMove(
-                                    first,
-                                    request.getSeatId() == 0 ? first.seat() : new SeatId(request.getSeatId()),
-                                    Convert.instant("start_time", request.getStartTime()))
-                    : suggestionsFor(call).laterEnds(group);
+            var possible = new PossibleEnds(trialsFor(call));
+            PossibleEnds.Ends ends = request.hasStartTime()
+                    ? possible.endsAfterMove(
+                            first,
+                            request.getSeatId() == 0 ? first.seat() : new SeatId(request.getSeatId()),
+                            Convert.instant("start_time", request.getStartTime()))
+                    : possible.laterEnds(group);
             var response = ListPossibleEndsResponse.newBuilder();
             ends.times().forEach(end -> response.addEndTimes(Convert.timestamp(end)));
             ends.refusal().map(ChangeListProtos::of).ifPresent(response::setRefusal);
@@ -81,7 +81,7 @@ public final class SuggestionApi extends SuggestionServiceGrpc.SuggestionService
                     .filter(number -> number != 0)
                     .map(number -> reservation(call, number));
             var response = ListPossibleAreasResponse.newBuilder();
-            suggestionsFor(call)
+            new PossibleAreas(trialsFor(call))
                     .areas(criteria, together, moved)
                     .forEach(area ->
                             response.addAreasBuilder().setArea(area.name()).setFreeCount(area.freeCount()));
@@ -94,8 +94,8 @@ public final class SuggestionApi extends SuggestionServiceGrpc.SuggestionService
     }
 
     /** Only the first read asks the leader. */
-    private Suggestions suggestionsFor(Call call) {
-        var reader = new Suggestions.Reader() {
+    private Trials trialsFor(Call call) {
+        var reader = new Trials.Reader() {
             private Call next = call;
 
             @Override
@@ -105,6 +105,6 @@ public final class SuggestionApi extends SuggestionServiceGrpc.SuggestionService
                 return result;
             }
         };
-        return new Suggestions(reader, gateway.machine().rules(), call.actor(), gateway.now());
+        return new Trials(reader, gateway.machine().rules(), call.actor(), gateway.now());
     }
 }

@@ -87,7 +87,7 @@ class SuggestionProperties {
         private Optional<Reservation> takeAnArea(UserId user, Slot period) {
             var branch = new SeatPreference(Optional.empty(), new Scope("Main", ""), List.of(), Optional.empty());
             var criteria = new SeatCriteria(user, period, List.of(branch), PartyRequest.ALONE);
-            List<Suggestions.Area> areas = suggestionsFor(user).areas(criteria, 1, Optional.empty());
+            List<PossibleAreas.Area> areas = new PossibleAreas(trialsFor(user)).areas(criteria, 1, Optional.empty());
 
             List<String> areasOfAcceptedSeats = campus.library.state.seats().stream()
                     .filter(seat -> seat.branch().equals("Main"))
@@ -110,7 +110,7 @@ class SuggestionProperties {
 
         private void takeALaterEnd(Reservation reservation) {
             UserId user = reservation.user();
-            Suggestions.Ends ends = suggestionsFor(user).laterEnds(List.of(reservation));
+            PossibleEnds.Ends ends = new PossibleEnds(trialsFor(user)).laterEnds(List.of(reservation));
 
             Optional<Instant> latest = IntStream.range(0, DAY_MINUTES)
                     .mapToObj(minutes -> reservation.slot().end().plus(Duration.ofMinutes(DAY_MINUTES - minutes)))
@@ -130,14 +130,14 @@ class SuggestionProperties {
                     .isAcceptedWithPresence();
         }
 
-        private Suggestions suggestionsFor(UserId user) {
-            var reader = new Suggestions.Reader() {
+        private Trials trialsFor(UserId user) {
+            var reader = new Trials.Reader() {
                 @Override
                 public <R> R read(Function<LibraryState, R> query) {
                     return query.apply(campus.library.state);
                 }
             };
-            return new Suggestions(reader, RULES, actor(user), campus.library.now());
+            return new Trials(reader, RULES, actor(user), campus.library.now());
         }
 
         private static Actor actor(UserId user) {
