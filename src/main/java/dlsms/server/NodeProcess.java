@@ -46,9 +46,9 @@ public final class NodeProcess {
     // alive without serving, and nothing would restart it. So halt the JVM, which needs no memory.
     private static void handleUncaught(Thread thread, Throwable error, boolean isFatal) {
         try {
+            haltIfHeapIsExhausted(error); // first, because a stack trace could follow another thread's advice
             LOG.error("event=thread-failed thread={} fatal={}", thread.getName(), isFatal, error);
         } finally {
-            haltIfHeapIsExhausted(error);
             if (isFatal) {
                 Runtime.getRuntime().halt(ExitCode.UNEXPECTED.number());
             }
