@@ -47,6 +47,8 @@ class PastReportProperties {
         try (WebNode node = WebNode.withSampleData(folder)) {
             open(node, seed);
             for (int step = 0; step < STEPS; step++) {
+                // As on a real clock, a change is later than the reports that were read before it.
+                lane.waitUntil(lane.now().plusMillis(1));
                 String action = act();
                 noteEndedDays();
                 checkDay(pick(List.copyOf(endedDays.keySet())), action);
