@@ -2,7 +2,6 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
-import { obstacleProblem, previewChanges, sendChanges } from '../../shared/api/reservation-changes.js';
 import {
   formatEnd,
   libraryNow,
@@ -27,6 +26,7 @@ import { show } from '../state/render.js';
 import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
 import { attempt } from './attempt.js';
+import { changeAll, changeAllowed, partlyDoneText } from './group-changes.js';
 import { alternativeOfferHandler } from './other-time.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
@@ -351,73 +351,11 @@ export function beginMove(reservation, area = reservation.area) {
   selection.change(reservation, true);
 }
 
-/**
- * Makes the same change to several reservations in one command, or throws the first refusal and makes none.
- * @param {Reservation[]} group
- * @param {Omit<import('../../shared/api/reservation-changes.js').Change, 'reservation_id'>} change
- * @param {(allowed: Reservation[]) => void} [onPartlyRefused]
- */
-async function changeAll(group, change, onPartlyRefused) {
-  const changes = group.map(({ id }) => ({ reservation_id: id, ...change }));
-  const { previews, preview_token: token } = await previewChanges(changes);
-  const refusal = previews.find((each) => each.refusal)?.refusal;
-  if (refusal) {
-    const allowed = group.filter((_, at) => previews[at].allowed);
-    if (allowed.length) {
-      onPartlyRefused?.(allowed);
-    }
-    throw obstacleProblem(refusal);
-  }
-  await sendChanges(changes, token);
-}
-
-/** The methods that make one of these changes to a single reservation. */
-const singleMethods = { check_in: 'checkIn', step_away: 'stepAway', check_out: 'end', cancel: 'cancel', undo: 'undo' };
-
-/**
- * Makes a change to those reservations that allow it, in one command, and then throws the first refusal. The user must
- * not lose all seats because of one. A missing code changes nothing, so that the action can be repeated with it.
- * @param {Reservation[]} group @param {keyof typeof singleMethods} change @param {string} [code]
- * @returns {Promise<Reservation[]>}
- */
-async function changeAllowed(group, change, code) {
-  const changes = group.map(({ id }) => ({ reservation_id: id, [change]: true }));
-  const preview = group.length > 1 && (await previewChanges(changes, code).catch(ignoreDuringUpgrade));
-  if (!preview) {
-    const results = [];
-    for (const { id } of group) {
-      results.push(await post(`/v1/reservations/${id}:${singleMethods[change]}`, { code }));
-    }
-    return results;
-  }
-  const problems = preview.previews.flatMap(({ refusal }) => (refusal ? [obstacleProblem(refusal)] : []));
-  const missingCode = problems.find(({ reason }) => reason.startsWith('CODE_'));
-  const results = missingCode ? [] : await sendChanges(changes, preview.preview_token, { code });
-  const problem = missingCode ?? problems[0];
-  if (problem && results.length) {
-    problem.message = `${say('several.partly', { done: results.length, all: group.length })} ${problem.message}`;
-  }
-  if (problem) {
-    throw problem;
-  }
-  return results;
-}
-
-/**
- * Nodes of 1.2 don't know lists of changes, and newer ones refuse them until the upgrade ends.
- * @param {unknown} error
- */
-function ignoreDuringUpgrade(error) {
-  if (!(error instanceof Problem && (error.reason === 'UPGRADE_UNDER_WAY' || [404, 405].includes(error.status)))) {
-    throw error;
-  }
-}
-
 /** @param {Reservation[]} group reservations for the same time @param {'check_in' | 'step_away'} change */
 export const changePresence = (group, change) =>
   actWithProof(
     async (code) => {
-      const results = await changeAllowed(group, change, code);
+      const results = await changeAllowed(group, { [change]: true }, { code });
       rememberSeat(group[0].seat_id);
       if (change === 'step_away' && !results.some((each) => each.away)) {
         feedback.showNotice(say('mine.said-no-break'));
@@ -436,8 +374,9 @@ export const changePresence = (group, change) =>
  */
 export const cancelOrCheckOut = (batch) =>
   act(async () => {
-    const change = batch[0].status === 'CHECKED_IN' ? 'check_out' : 'cancel';
-    await (change === 'cancel' && batch.length > 1 ? cancelAll(batch) : changeAllowed(batch, change));
+    await (batch[0].status === 'CHECKED_IN'
+      ? changeAllowed(batch, { check_out: true }, { onPartlyChanged: offerToUndoRelease })
+      : cancelAll(batch));
     offerToUndoRelease(batch);
     rememberSeat(batch[0].seat_id);
     return say('mine.said-over', groupTextValues(batch));
@@ -448,9 +387,9 @@ async function cancelAll(batch) {
   const offerOthers = (/** @type {Reservation[]} */ others) =>
     feedback.suggest({ text: sayCount('several.cancel-others', others.length), act: () => cancelOrCheckOut(others) });
   try {
-    await changeAll(batch, { cancel: true }, offerOthers);
+    await changeAll(batch, { cancel: true }, { onPartlyRefused: offerOthers, onPartlyChanged: offerToUndoRelease });
   } catch (error) {
-    if (error instanceof Problem) {
+    if (error instanceof Problem && batch.length > 1) {
       // The message about the connection disappears with the outage, but the user still has to know.
       error.afterOutage(() => warnIfStillReserved(batch).catch(() => {}));
     }
@@ -461,8 +400,9 @@ async function cancelAll(batch) {
 /** @param {Reservation[]} batch */
 async function warnIfStillReserved(batch) {
   await refreshAfterAction(true);
-  if (mine.reservations.some((each) => batch.some(({ id }) => id === each.id))) {
-    feedback.showNotice(say('several.not-cancelled'));
+  const cancelled = batch.filter(({ id }) => !mine.reservations.some((each) => each.id === id));
+  if (cancelled.length < batch.length) {
+    feedback.showNotice(partlyDoneText(cancelled.length, batch.length, say('several.not-cancelled')));
   }
   show();
 }
@@ -480,7 +420,7 @@ function offerToUndoRelease(freed) {
 /** Undoes cancellations, check-outs or a move. @param {Reservation[]} freed */
 const undoAll = (freed) =>
   actWithProof(async (code) => {
-    await changeAllowed(freed, 'undo', code);
+    await changeAllowed(freed, { undo: true }, { code });
     const [{ seat_id: seat, end_time: until }] = freed;
     return freed.length > 1 ? say('several.said', { count: freed.length }) : confirmSeat(seat, parseTime(until));
   });
@@ -511,10 +451,7 @@ export function changeEnd(group, end) {
       isTaken(refusal) ? { text: say('mine.find'), act: () => findSeatAfter(oldReservation, end) } : undefined,
   });
   return act(async () => {
-    const body = { end_time: end };
-    await (
-      group.length > 1 ? changeAll(group, body) : ask(`/v1/reservations/${oldReservation.id}`, { verb: 'PATCH', body })
-    ).catch(onRefusal);
+    await changeAll(group, { end_time: end }).catch(onRefusal);
     return confirmSeat(oldReservation.seat_id, end);
   });
 }
