@@ -4,7 +4,6 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BookingDay;
-import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
@@ -12,7 +11,6 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -35,7 +33,6 @@ import java.util.stream.Stream;
 public final class BookingDays {
 
     private static final Instant LONG_AGO = Instant.EPOCH;
-    private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final LibraryState state;
     private final Scope scope;
@@ -53,7 +50,7 @@ public final class BookingDays {
         List<Slot> openPeriods = OpeningPeriods.openParts(
                 calendar, new Slot(calendar.startOfOpeningDay(day), calendar.startOfOpeningDay(day.plusDays(1))));
         List<Slot> stays = openPeriods.stream()
-                .flatMap(open -> shortestStays(rulesOn(day), open))
+                .flatMap(new ShortestStays(state.policy(), calendar, rulesOn(day))::includingFirstAndLast)
                 .toList();
         Optional<Instant> releaseTime = stays.stream().map(this::releaseTime).min(Comparator.naturalOrder());
         return new BookingDay(
@@ -83,50 +80,6 @@ public final class BookingDays {
             return BookingDay.State.WALK_IN_ONLY;
         }
         return stays.isEmpty() ? BookingDay.State.NO_TIME_FITS : BookingDay.State.RESERVABLE;
-    }
-
-    /** Returns the shortest allowed stay for starts in an opening period, among them the first and the last. */
-    private Stream<Slot> shortestStays(BookingRules rules, Slot open) {
-        return rules.textValue(BookingRule.SLOTS)
-                .map(text -> staysInSlots(rules, SlotRules.fixedSlots(text, calendar, open.start()), open))
-                .orElseGet(() -> firstAndLastStay(rules, open));
-    }
-
-    private Stream<Slot> staysInSlots(BookingRules rules, List<Slot> slots, Slot open) {
-        return slots.stream()
-                .map(Slot::start)
-                .filter(open::contains)
-                .flatMap(start -> slots.stream()
-                        .map(last -> new Slot(start, last.end()))
-                        .filter(stay -> isAllowed(rules, stay))
-                        .findFirst()
-                        .stream());
-    }
-
-    private Stream<Slot> firstAndLastStay(BookingRules rules, Slot open) {
-        int startStep = rules.value(BookingRule.START_STEP_MINUTES).orElse(1);
-        int lengthStep = rules.value(BookingRule.LENGTH_STEP_MINUTES).orElse(1);
-        int minutesMin = rules.positiveValue(BookingRule.MINUTES_MIN).orElse(1);
-        Duration length = Duration.ofMinutes((long) Math.ceilDiv(minutesMin, lengthStep) * lengthStep);
-        Instant latest = calendar.openUntil(
-                        open.start(), open.end().minus(MINUTE).plus(length))
-                .minus(length);
-        Stream<Instant> lastStarts = Stream.iterate(
-                calendar.nextStep(latest.minus(Duration.ofMinutes(startStep)), startStep),
-                start -> !start.isAfter(latest),
-                start -> calendar.nextStep(start.plus(MINUTE), startStep));
-        return Stream.concat(Stream.of(calendar.nextStep(open.start(), startStep)), lastStarts)
-                .filter(open::contains)
-                .map(start -> new Slot(start, start.plus(length)))
-                .filter(stay -> isAllowed(rules, stay));
-    }
-
-    private boolean isAllowed(BookingRules rules, Slot stay) {
-        return stay.length().isPositive()
-                && state.policy().checkLength(stay, calendar, LONG_AGO).isEmpty()
-                && calendar.isOpen(stay.start(), stay.end())
-                && BookingRuleChecks.checkSlotAndLength(rules, calendar, stay, LONG_AGO)
-                        .isEmpty();
     }
 
     /** Returns when a stay can be reserved. One that runs into the next day must wait for that day too. */
