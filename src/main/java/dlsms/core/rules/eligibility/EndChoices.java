@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param after the start of the period, or the present end
  */
-public record EndChoices(BookingRules rules, Calendar calendar, Instant after) {
+public record EndChoices(BookingRules rules, Calendar calendar, Instant start, Instant after, Instant now) {
 
     private static final int INTERVAL_MINUTES_MIN = 15;
     private static final Duration RANGE = Duration.ofHours(24);
@@ -32,11 +33,24 @@ public record EndChoices(BookingRules rules, Calendar calendar, Instant after) {
                     .sorted()
                     .toList();
         }
-        Duration interval = Duration.ofMinutes((long) Math.ceilDiv(INTERVAL_MINUTES_MIN, step()) * step());
-        Instant first =
-                step() > 1 ? after.plus(interval) : calendar.nextStep(after.plusSeconds(1), INTERVAL_MINUTES_MIN);
-        return Stream.iterate(first, end -> !end.isAfter(last), end -> end.plus(interval))
-                .toList();
+        int minutes = Math.ceilDiv(INTERVAL_MINUTES_MIN, step()) * step();
+        boolean isByClock = countsFromMidnight();
+        UnaryOperator<Instant> next = end ->
+                isByClock ? calendar.nextStep(end.plusSeconds(1), minutes) : end.plus(Duration.ofMinutes(minutes));
+        Instant first = next.apply(isByClock ? after : after.minus(minutesPastStep(), ChronoUnit.MINUTES));
+        return Stream.iterate(first, end -> !end.isAfter(last), next).toList();
+    }
+
+    /**
+     * A stay that has begun may end on a step of the clock. A walk-in should, because steps from the present minute
+     * would be wrong in the next one.
+     */
+    private boolean countsFromMidnight() {
+        return step() == 1 || !start.isAfter(now) && (after.equals(start) || minutesPastStep() > 0);
+    }
+
+    private long minutesPastStep() {
+        return new Slot(start, after).truncatedToMinutes().length().toMinutes() % step();
     }
 
     /** Returns the minutes between two coarse ends, latest first, because a limit can be reached at any minute. */
