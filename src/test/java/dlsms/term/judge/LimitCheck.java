@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks {@link Promise#LIMITS_HOLD}, whenever users get a seat or more time by themselves. */
@@ -136,8 +137,15 @@ final class LimitCheck {
                                 || step.command() instanceof LibraryCommand.Reserve);
         boolean isByUser = step.isBy(got.user()) && !observations.groundTruth.isExempt(got.user())
                 || change.cause() == Cause.GIVEN_AGAIN;
+        // An extension later in the same list is judged by itself.
+        Map<ReservationId, Slot> beforeExtension = step.changes(Reservation.class).stream()
+                .dropWhile(each -> !each.equals(change))
+                .filter(each -> each.cause() == Cause.EXTENDED)
+                .flatMap(each -> each.before().stream())
+                .collect(Collectors.toMap(Reservation::id, Reservation::slot, (first, _) -> first));
         if (got.slot().withoutAll(kept).stream()
-                        .anyMatch(part -> observations.turnovers.isNearReservation(got.user(), got.seat(), part))
+                        .anyMatch(part ->
+                                observations.turnovers.isNearReservation(got.user(), got.seat(), part, beforeExtension))
                 && !observations.excuses(Exemption.GIVEN_BY_STAFF, !isChosenBySystem && !isByUser)) {
             report("two users without the turnover between them", got);
         }

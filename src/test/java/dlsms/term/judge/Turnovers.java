@@ -4,6 +4,7 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
+import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The judge's own account of the time that {@code turnover_minutes} keeps free. */
@@ -27,7 +29,15 @@ final class Turnovers {
 
     /** Returns whether the rest of the slot is too close to another user's reservation. */
     boolean isNearReservation(UserId user, SeatId seat, Slot slot) {
-        return isNear(seat, slot, othersReservations(user, seat, slot));
+        return isNearReservation(user, seat, slot, Map.of());
+    }
+
+    /** @param earlierSlots the periods that some reservations had when the slot was given */
+    boolean isNearReservation(UserId user, SeatId seat, Slot slot, Map<ReservationId, Slot> earlierSlots) {
+        return isNear(
+                seat,
+                slot,
+                othersReservations(user, seat, slot).map(each -> earlierSlots.getOrDefault(each.id(), each.slot())));
     }
 
     /** Returns whether the rest of the slot is too close to a period that another user has reserved or is held for. */
@@ -37,12 +47,14 @@ final class Turnovers {
                 .flatMap(entry -> entry.offer().stream())
                 .filter(Offer::held)
                 .map(Offer::slot);
-        return isNear(seat, slot, Stream.concat(othersReservations(user, seat, slot), held));
+        return isNear(
+                seat, slot, Stream.concat(othersReservations(user, seat, slot).map(Reservation::slot), held));
     }
 
     /** Returns the part of the slot after the turnovers of the reservations that are over. */
     Slot afterFinished(UserId user, SeatId seat, Slot slot) {
         return othersReservations(user, seat, slot)
+                .map(Reservation::slot)
                 .filter(other -> !other.end().isAfter(observations.now()))
                 .map(other -> around(seat, other).end())
                 .max(Instant::compareTo)
@@ -74,7 +86,7 @@ final class Turnovers {
                 && uses.flatMap(use -> around(seat, use).without(use)).anyMatch(rest::overlaps);
     }
 
-    private Stream<Slot> othersReservations(UserId user, SeatId seat, Slot slot) {
+    private Stream<Reservation> othersReservations(UserId user, SeatId seat, Slot slot) {
         if (!observations.state.rules().isSet(BookingRule.TURNOVER_MINUTES)) {
             return Stream.empty();
         }
@@ -84,6 +96,6 @@ final class Turnovers {
                 .orElseThrow()
                 .reservationsDuring(
                         new Slot(slot.start().minus(REACH), slot.end().plus(REACH)));
-        return near.stream().filter(each -> !each.user().equals(user)).map(Reservation::slot);
+        return near.stream().filter(each -> !each.user().equals(user));
     }
 }
