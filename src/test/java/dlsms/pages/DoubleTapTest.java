@@ -106,14 +106,13 @@ class DoubleTapTest {
     /** @param opens the selector of an element to press first to reveal more buttons, or "nothing" */
     private static void open(String who, String path, boolean sits, String opens) {
         reserve(sits);
-        browser.open(node.uri("/icon.svg"));
-        browser.run(SIGN_IN, who);
         show(who, path, opens);
     }
 
     /** Loads the page in its initial state. */
     private static void show(String who, String path, String opens) {
         browser.open(node.uri("/icon.svg")); // forces a reload, even if only the fragment differs
+        browser.run(SIGN_IN, who);
         Librarian.unfoldToday(browser);
         browser.open(node.uri(path));
         if (path.contains("kiosk")) {
