@@ -185,7 +185,7 @@ public record ReservationDetails(
     private ReservationDetails copyWith(Consumer<Copy> change) {
         var copy = new Copy();
         change.accept(copy);
-        var result = new ReservationDetails(
+        return new ReservationDetails(
                 copy.origin,
                 copy.proof,
                 copy.uncounted,
@@ -203,7 +203,6 @@ public record ReservationDetails(
                 copy.requestedFeatures,
                 copy.purpose,
                 copy.reservedByStaff);
-        return result.equals(this) ? this : result;
     }
 
     /**

@@ -58,6 +58,9 @@ final class LiveReservations {
 
     /** Returns an equal instance that a recent reservation has, or else the given one. */
     ReservationDetails share(ReservationDetails details) {
+        if (details.origin().isPresent()) {
+            return details; // no other stay has this origin
+        }
         if (details.equals(ReservationDetails.DEFAULT)) {
             return ReservationDetails.DEFAULT;
         }
