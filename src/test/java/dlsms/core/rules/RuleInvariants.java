@@ -187,8 +187,19 @@ public final class RuleInvariants {
                             && !next.slot().end().isAfter(library.now()));
             // Seats have limits of their own, and a tick changes each of them only once.
             boolean hasChangedSeat = changes.stream().anyMatch(changed -> changed.record() instanceof Seat);
-            assertThat(done).isBetween(moreIsDue && !hasContinued && !hasChangedSeat ? max : 0L, (long) max);
+            boolean mayLeaveWork = hasContinued || hasChangedSeat || countWaitlistTimers(changes) >= max;
+            assertThat(done).isBetween(moreIsDue && !mayLeaveWork ? max : 0L, (long) max);
         }
+    }
+
+    /** The waitlist's timers have a limit of their own. */
+    private static long countWaitlistTimers(List<LibraryEvent.Changed> changes) {
+        var causes = Set.of(Cause.WAIT_EXPIRED, Cause.WAIT_RESUMED, Cause.WAITER_SKIPPED, Cause.TURN_ENDED);
+        return changes.stream()
+                .filter(changed -> causes.contains(changed.cause()))
+                .map(changed -> changed.record().number())
+                .distinct()
+                .count();
     }
 
     /** Checks that a freed seat is offered to a waiting user, unless it is closed or offered to someone else. */

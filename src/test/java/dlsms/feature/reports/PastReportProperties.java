@@ -102,10 +102,9 @@ class PastReportProperties {
 
     /** One step can last long enough for a reservation to end, and to be deleted after its retention period. */
     private boolean isOver(String reservation) {
-        if (hasRetentionPeriod && lane.staff().send("GET " + reservation, "").statusCode() == 404) {
-            return true;
-        }
-        return !List.of("CONFIRMED", "CHECKED_IN").contains(text(lane.staff().get(reservation), "status"));
+        var response = lane.staff().send("GET " + reservation, "");
+        return hasRetentionPeriod && response.statusCode() == 404
+                || !List.of("CONFIRMED", "CHECKED_IN").contains(text(WebNode.json(response), "status"));
     }
 
     private static void assertNoRateExceeds100Percent(JsonElement element) {
