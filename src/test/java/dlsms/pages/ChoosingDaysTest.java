@@ -18,6 +18,8 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -113,8 +115,47 @@ class ChoosingDaysTest {
     }
 
     @Test
+    void fullDayIsMarkedForTheChosenFiltersAndLeadsToTheWaitlist() {
+        int window = alice.newSeat("Attic", "Z1", 100, 100, "window");
+        int monitor = alice.newSeat("Attic", "Z2", 300, 100, "monitor");
+        alice.othersTake(window, at(2, "08:00"), Duration.ofHours(14));
+        alice.othersTake(monitor, at(2, "08:00"), Duration.ofHours(14));
+        alice.othersTake(window, at(3, "08:00"), Duration.ofHours(14));
+        alice.othersTake(window, at(4, "08:00"), Duration.ofHours(13));
+        List<String> requests = node.recordRequests();
+        alice.signIn("/");
+        alice.showArea("Attic");
+        browser.press(".when");
+        assertThat(requests).noneMatch(path -> path.contains("fullDays"));
+
+        browser.press(".asks .later");
+        awaitFullDays(2);
+        browser.press(".asks .finish");
+        browser.pressText("Window");
+        browser.press(".when");
+        StudentFixture.chooseDay(browser, today.plusDays(3));
+        awaitFullDays(2, 3);
+
+        browser.find(".month [aria-pressed=true][aria-label*='Fully booked'][data-mark=Full]");
+        browser.await(".chosen-day .day-reasons", "Fully booked. You can join the waitlist.");
+        SheetsInViewTest.checkAtEachSize(alice, "full-days", ".chosen-day .day-reasons", ".chosen-day .finish");
+        assertThat(requests).filteredOn(path -> path.contains("fullDays")).hasSize(2);
+        browser.press(".asks .finish");
+        browser.press(".none .wait");
+        browser.awaitNo(".none .wait");
+    }
+
+    private void awaitFullDays(int... daysAhead) {
+        browser.awaitThat(
+                "return [...document.querySelectorAll('[data-kind=FULL]')].map(day => day.value).join() === '%s'"
+                        .formatted(IntStream.of(daysAhead)
+                                .mapToObj(days -> today.plusDays(days).toString())
+                                .collect(Collectors.joining(","))));
+    }
+
+    @Test
     void calendarLoadsOnDemandAndAsksForNoDaysInTheRush() {
-        setRules("'ahead_days_max':14");
+        setRules("'ahead_days_max':14,'ahead_from':'09:00'");
         List<String> requests = node.recordRequests();
         alice.signIn("/");
         browser.press(".when");
@@ -122,7 +163,7 @@ class ChoosingDaysTest {
         assertThat(requests).noneMatch(path -> path.contains("extras") || path.contains("dates"));
 
         StudentFixture.chooseDay(browser, today.plusDays(14));
-        assertThat(requests).noneMatch(path -> path.contains("bookingDays"));
+        assertThat(requests).noneMatch(path -> path.contains("bookingDays") || path.contains("fullDays"));
         StudentFixture.chooseDay(browser, today.plusDays(19));
         browser.await(".day-reasons", "Can be reserved from");
     }

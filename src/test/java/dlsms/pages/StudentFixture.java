@@ -81,7 +81,7 @@ public final class StudentFixture implements AutoCloseable {
     }
 
     /** Advances the clocks of the node and of the pages that are opened from now on. */
-    void travelTo(Instant time) {
+    public void travelTo(Instant time) {
         Duration ahead = Duration.between(node.testNode.clock.now(), time);
         node.testNode.clock.advance(ahead);
         advanceBrowserClock(ahead);

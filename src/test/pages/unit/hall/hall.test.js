@@ -85,17 +85,18 @@ test('the kiosk offers a check-in only to somebody who is not at their seat', ()
   assert.match(card({ check_in_deadline: at('04T08:30') }), /CHECK_IN/);
 });
 
-test('with fixed slots, the kiosk seats somebody until the end of a slot, and asks if that is early', async () => {
+test('the kiosk takes the nearest of the possible ends, and asks if all are early', async () => {
   setNow('2026-03-04T09:40:00Z');
   useZone('UTC');
-  const endWith = async (rules, seat, days = []) => {
+  const timeOf = (end) => `2026-03-04T${end}:00Z`;
+  const endWith = async (ask) => {
     let sent;
     const visit = Object.assign(new KioskVisit(undefined, 'Main'), {
-      ask: async () => ({ slots: '08:00-10:00, 10:00-12:00, 12:00-14:00', ...rules, days }),
+      ask,
       post: async (path, body) => (sent = body),
       refresh: async () => {},
     });
-    await visit.sitDown({ id: 1, ...seat });
+    await visit.sitDown({ id: 1 });
     if (visit.shorterStay) {
       assert.equal(sent, undefined);
       await visit.sitDown(visit.shorterStay.seat, undefined, visit.shorterStay.end);
@@ -103,12 +104,17 @@ test('with fixed slots, the kiosk seats somebody until the end of a slot, and as
     }
     return sent.end_time.slice(11, 16);
   };
-  assert.equal(await endWith({}), '12:00');
-  assert.equal(await endWith({ slots: '08:00-09:45, 09:45-14:00' }), '14:00');
-  assert.equal(await endWith({ minutes_max: 120 }, {}, [day('04T08:00', '04T11:00')]), 'asks for 11:00');
-  assert.equal(await endWith({ minutes_max: 120 }), 'asks for 10:00');
-  assert.equal(await endWith({ minutes_min: 180 }), '14:00');
-  assert.equal(await endWith({}, { available_until: '2026-03-04T11:00:00Z' }), 'asks for 10:00');
+  const endAmong = (...ends) => endWith(async () => ({ end_times: ends.map(timeOf) }));
+  assert.equal(await endAmong('11:15', '11:30', '11:45', '12:00'), '11:45');
+  assert.equal(await endAmong('11:00', '11:30', '12:00'), '11:30');
+  assert.equal(await endAmong('09:45', '14:00'), '14:00');
+  assert.equal(await endAmong('09:45', '10:00', '10:08'), 'asks for 10:08');
+
+  const previousRelease = async (path) =>
+    path.endsWith('/actions')
+      ? { actions: [{ kind: 'SIT_DOWN', end_time: timeOf('10:40') }] }
+      : Promise.reject({ status: 404 });
+  assert.equal(await endWith(previousRelease), 'asks for 10:40');
 });
 
 test('an area is closed, not full, for as long as all its seats are closed or on loan', () => {

@@ -62,6 +62,7 @@ import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.eligibility.PeriodQuotaRules;
 import dlsms.core.rules.eligibility.QuotaChargeRules;
+import dlsms.core.rules.eligibility.ShortestStays;
 import dlsms.core.rules.eligibility.TimeQuotas;
 import dlsms.core.rules.loans.AllocationRules;
 import dlsms.core.rules.loans.LoanRules;
@@ -97,6 +98,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The seat rules: a pure function from a state and a command to a {@link Decision}. */
 public final class LibraryRules {
@@ -259,6 +261,19 @@ public final class LibraryRules {
         return first.datesUntil(last.plusDays(1))
                 .map(new BookingDays(state, scope)::on)
                 .toList();
+    }
+
+    /**
+     * Returns the shortest stay for each start in an opening day. The supplier may run on any thread.
+     *
+     * @param scope the area and the group
+     */
+    public static Supplier<List<Slot>> shortestStays(LibraryState state, Scope scope, LocalDate day, Instant now) {
+        Calendar calendar = state.calendars().at(scope.of(""));
+        var stays = new ShortestStays(
+                state.policy(), calendar, state.rules().resolve(scope, day).rules());
+        return () -> stays.startingIn(
+                new Slot(calendar.startOfOpeningDay(day), calendar.startOfOpeningDay(day.plusDays(1))), now);
     }
 
     /** Returns the booking rules that apply to a user's reservation of a seat with this start. */

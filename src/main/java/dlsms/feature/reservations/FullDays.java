@@ -15,7 +15,7 @@ import dlsms.core.model.state.Turnover;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import dlsms.core.rules.eligibility.ShortestStays;
+import dlsms.core.rules.LibraryRules;
 import dlsms.service.Blocking;
 import dlsms.service.FailureException;
 import java.time.LocalDate;
@@ -23,6 +23,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +42,7 @@ final class FullDays {
     /** @param together how many seats must be free at once. Whether they are adjacent isn't checked */
     record Query(Scope area, SeatRequirements requirements, int together, LocalDate first, int dayCount) {}
 
-    private record Day(LocalDate date, Slot period, ShortestStays stays) {}
+    private record Day(LocalDate date, Slot period, Supplier<List<Slot>> stays) {}
 
     private record Snapshot(
             String area, BitSet seats, Timetable timetable, List<Day> days, List<WaitlistEntry> waits) {}
@@ -84,10 +85,7 @@ final class FullDays {
                 .map(date -> new Day(
                         date,
                         new Slot(calendar.startOfOpeningDay(date), calendar.startOfOpeningDay(date.plusDays(1))),
-                        new ShortestStays(
-                                state.policy(),
-                                calendar,
-                                state.rules().resolve(scope, date).rules())))
+                        LibraryRules.shortestStays(state, scope, date, trials.now())))
                 .toList();
         return new Snapshot(
                 area.area(),
@@ -98,7 +96,7 @@ final class FullDays {
     }
 
     private boolean isFull(Day day, List<SeatSchedule> seats, List<WaitlistEntry> waits, int together) {
-        List<Slot> stays = day.stays().startingIn(day.period(), trials.now());
+        List<Slot> stays = day.stays().get();
         return !stays.isEmpty()
                 && !hasFreeSeats(seats, stays, together)
                 && seats.stream().anyMatch(each -> isInService(each.seat(), stays))

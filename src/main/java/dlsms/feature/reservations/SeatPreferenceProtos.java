@@ -38,7 +38,7 @@ final class SeatPreferenceProtos {
         return input.stream().map(SeatPreferenceProtos::parsePreference).toList();
     }
 
-    private static SeatPreference parsePreference(dlsms.wire.v1.SeatPreference input) {
+    static SeatPreference parsePreference(dlsms.wire.v1.SeatPreference input) {
         if (input.getSeatId() != 0) {
             return SeatPreference.of(new SeatId(input.getSeatId()));
         }

@@ -4,7 +4,9 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.rules.LibraryRules;
+import dlsms.service.Call;
 import dlsms.service.DryRun;
+import dlsms.service.Gateway;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,21 @@ record Trials(Reader reader, LibraryRules rules, Actor actor, Instant now) {
     /** Runs a query on the state. */
     interface Reader {
         <R> R read(Function<LibraryState, R> query);
+    }
+
+    /** Only the first read asks the leader. */
+    static Trials of(Gateway gateway, Call call) {
+        var reader = new Reader() {
+            private Call next = call;
+
+            @Override
+            public <R> R read(Function<LibraryState, R> query) {
+                R result = gateway.read(next, query);
+                next = call.withLocalRead();
+                return result;
+            }
+        };
+        return new Trials(reader, gateway.machine().rules(), call.actor(), gateway.now());
     }
 
     <R> R read(Function<LibraryState, R> query) {

@@ -5,13 +5,11 @@ import { ask, Problem } from '../shared/api/api.js';
 import { refusalText } from '../shared/api/refusals.js';
 import { formatEnd, inZone, libraryNow, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
 import { byName, say } from '../shared/base/words.js';
-import { textContext, isRoom, mergedPeriods, seatLabel } from '../shared/domain/availability.js';
-import { nearestEnd, offeredEnds } from '../shared/domain/booking-times.js';
+import { textContext, isRoom, seatLabel } from '../shared/domain/availability.js';
 import { nextStepOf, nextStepText } from '../shared/domain/next-step.js';
 import { findPlace } from '../shared/domain/places.js';
 import { digitsForm } from '../shared/ui/digits.js';
 import { displayWidth } from '../shared/ui/seat-plan.js';
-import { openDaysPath } from './hours.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -19,26 +17,12 @@ import { openDaysPath } from './hours.js';
 /** @typedef {(work: () => Promise<KioskVisit>) => void} Attempt */
 
 const hourMillis = 3_600_000;
-const minuteMillis = 60_000;
 
 /** The durations offered for taking a seat, in hours. */
 const durationHours = [1, 2, 3];
 
 /** Ends are rounded to the quarter hour. If a stay would be shorter by this much or more, the user is asked first. */
-const roundingMillis = 15 * minuteMillis;
-
-/**
- * Returns the end of a stay that starts now: the offered end nearest to the desired one or, with fixed slots, the first
- * that covers it.
- * @param {import('../shared/domain/booking-times.js').Stay} stay
- * @param {number} millis the desired length
- * @param {number} limit when the seat's next reservation starts, or its area closes
- */
-function chooseEnd(stay, millis, limit) {
-  const desiredEnd = +stay.from + millis;
-  const slotEnd = stay.rules.slots && offeredEnds(stay, limit).find((end) => end >= desiredEnd);
-  return Math.min(slotEnd || nearestEnd(stay, desiredEnd, limit), limit);
-}
+const roundingMillis = 15 * 60_000;
 
 /** Maps each kiosk action to its API method. */
 const methods = /** @type {const} */ ({ CHECK_IN: 'checkIn', END: 'end' });
@@ -298,16 +282,13 @@ export class KioskVisit {
    * @param {number} [acceptedEnd] the earlier end that the user has accepted
    */
   async sitDown(seat, code, acceptedEnd) {
-    const now = libraryNow().getTime();
-    const query = new URLSearchParams({ area: seat.area ?? '' });
-    const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
-    const freeUntil = seat.available_until ? parseTime(seat.available_until).getTime() : Infinity;
-    const { days } = await this.ask(openDaysPath(this.branch, seat.area ?? ''));
-    const closing = mergedPeriods(days).find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
-    const stay = { from: new Date(now - (now % minuteMillis)), isNow: true, rules, closing };
-    const end = chooseEnd(stay, this.hours * hourMillis, Math.min(freeUntil, closing));
-    if ((acceptedEnd ?? +stay.from + this.hours * hourMillis) - end >= roundingMillis) {
-      this.shorterStay = { seat, end };
+    const ends = await this.possibleEnds(seat);
+    const wantedEnd = acceptedEnd ?? +libraryNow() + this.hours * hourMillis;
+    const [end] = ends
+      .filter((each) => wantedEnd - each < roundingMillis)
+      .sort((one, other) => Math.abs(one - wantedEnd) - Math.abs(other - wantedEnd));
+    if (!end) {
+      this.shorterStay = { seat, end: ends[ends.length - 1] };
       this.confirmationText = '';
       return this;
     }
@@ -319,6 +300,29 @@ export class KioskVisit {
     return this.refresh(
       say('kiosk-CHECK_IN-done', { label, context, until: formatEnd(parseTime(newReservation.end_time)) }),
     );
+  }
+
+  /**
+   * Returns the ends that the server would accept, in order, or throws its refusal if there is none.
+   * @param {Seat} seat
+   * @returns {Promise<number[]>}
+   */
+  async possibleEnds({ id }) {
+    const { end_times: ends, refusal } = await this.ask(`/v1/seats/${id}/walkInEnds`).catch(async (error) => {
+      if (error.status !== 404) {
+        throw error;
+      }
+      // During an upgrade, a node of the previous release only knows one possible end.
+      /** @type {SeatActions} */
+      const { actions } = await this.ask(`/v1/seats/${id}/actions`);
+      const action = actions.find((each) => each.kind === 'SIT_DOWN');
+      return { end_times: action?.end_time ? [action.end_time] : [], refusal: action };
+    });
+    if (!ends.length) {
+      await this.refresh();
+      throw new Problem(409, { ...refusal, detail: refusal?.text });
+    }
+    return ends.map((/** @type {string} */ end) => +parseTime(end));
   }
 
   /**

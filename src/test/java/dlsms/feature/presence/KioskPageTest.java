@@ -146,6 +146,30 @@ class KioskPageTest {
     }
 
     @Test
+    void quotaThatIsPartlyUsedShortensTheStayOnlyWithConsent() {
+        alice.travelTo(Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(24 + 9)));
+        staff = JsonCalls.staff(node);
+        staff.ok("POST /v1/bookingRules:set", "{'day_minutes_max':148}");
+        Instant evening = node.testNode.clock.now().plus(Duration.ofHours(9));
+        staff.ok(
+                "POST /v1/reservations",
+                "{'user':'%d','seat_id':1,'start_time':'%s','end_time':'%s'}"
+                        .formatted(ALICE, evening, evening.plusSeconds(7_200)));
+        signIn(PAGE);
+        browser.pressText("3 h");
+        browser.press(seatButton());
+        browser.await(".shorter", "You chose 3 h, but you can only stay here until 9:");
+        browser.press(".shorter .main");
+        browser.await(".done-now", "is yours until 9:");
+
+        browser.press("[data-action=END]");
+        browser.await(".done-now", "checked out");
+        staff.ok("POST /v1/bookingRules:set", "{'day_minutes_max':120}");
+        browser.press(seatButton());
+        browser.await("[role=alert]", "a day");
+    }
+
+    @Test
     void closedLibraryIsNotCalledFull() {
         LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
         alice.staff(

@@ -15,6 +15,7 @@ import { show } from '../state/render.js';
 import { currentSchedule } from '../state/requested-period.js';
 import { datesText, noonOf } from './date-texts.js';
 import { statusText } from './day-notes.js';
+import { fullDates } from './full-days.js';
 
 /**
  * A day of the month. `kind` is empty if it can't be selected. `isRegular` marks a closure without a reason.
@@ -55,8 +56,11 @@ export function calendar({ date, choose, close }, timeSelects) {
     place.lastDate() <= lastDate && (tappedDate || needsLaterDays(month))
       ? readDays({ subject: [lastDate, place.branch, place.area].join(), version: place.rules })
       : undefined;
-  const days = daysOf(month, Number(lastDate.slice(8)), !read);
   const seats = [...(place.live?.seats.values() ?? [])].filter((seat) => seat.area === place.area);
+  const full = fullDates(lastDate, seats);
+  const days = daysOf(month, Number(lastDate.slice(8)), !read).map((day) =>
+    day.kind === 'RESERVABLE' && full.includes(day.date) ? { ...day, kind: 'FULL', text: datesText('full-day') } : day,
+  );
   const isReservable = days.every((day) => day.date !== date || day.kind === 'RESERVABLE');
   const values = { day: formatShortDay(noonOf(date)), context: textContext(seats.every(isRoom)) };
   return html`
@@ -142,6 +146,7 @@ function monthGrid(days, chosenDate, select) {
         (day) => html`
       <button value=${day.date} data-kind=${day.kind} ?disabled=${!day.kind} tabindex=${day === tabStop ? 0 : -1}
         aria-pressed=${day.date === chosenDate} aria-current=${day.date === today ? 'date' : nothing}
+        data-mark=${day.kind === 'FULL' ? datesText('full') : nothing}
         aria-label=${[formatDay(noonOf(day.date)), day.text].filter(Boolean).join('. ')}
         @click=${() => select(day.date)}>${Number(day.date.slice(8))}</button>`,
       )}
@@ -161,6 +166,7 @@ function moveFocus(event) {
 
 /**
  * Explains the closures that have a reason, and the first day of each other kind. The rest would repeat these.
+ * Full days have their own label.
  * @param {Day[]} days @param {string} chosenDate has its own note
  */
 const otherDaysNotes = (days, chosenDate) =>
@@ -170,6 +176,7 @@ const otherDaysNotes = (days, chosenDate) =>
         day.text
         && day.date !== chosenDate
         && !day.isRegular
+        && day.kind !== 'FULL'
         && (day.kind === 'CLOSED' || day === days.find(({ kind }) => kind === day.kind)),
     ),
   );
