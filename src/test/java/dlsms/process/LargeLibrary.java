@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -91,6 +92,29 @@ record LargeLibrary(RealNode node, String token) {
                                 8 + n % 3,
                                 n % 4 * 15,
                                 12 + n % 5));
+    }
+
+    /**
+     * Reserves the first seats around the clock, in three parts a day that begin at 00:00, 12:00 and 17:00.
+     *
+     * @param isTaken tests the indexes of a seat and a part
+     */
+    HttpResponse<String> importWholeDays(
+            int seats, LocalDate firstDay, int days, BiPredicate<Integer, Integer> isTaken) {
+        int[] hours = {0, 12, 17, 24};
+        List<String> rows = IntStream.range(0, 3 * seats * days)
+                .filter(n -> isTaken.test(n / 3 % seats, n % 3))
+                .mapToObj(n -> {
+                    var midnight = firstDay.plusDays(n / 3 / seats).atStartOfDay(ZoneOffset.UTC);
+                    return "%s,U%07d,%s,%s"
+                            .formatted(
+                                    seat(n / 3 % seats),
+                                    n / 3 % seats,
+                                    midnight.plusHours(hours[n % 3]),
+                                    midnight.plusHours(hours[n % 3 + 1]));
+                })
+                .toList();
+        return importRows("reservations", "branch,area,label,student_id,start,end", 0, rows.size(), rows::get);
     }
 
     /** Spreads completed reservations over the past 360 days. */

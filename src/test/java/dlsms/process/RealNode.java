@@ -255,7 +255,7 @@ public final class RealNode {
                 .group(1));
     }
 
-    private String jcmd(String... command) {
+    String jcmd(String... command) {
         var result = Tool.run(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                 Stream.concat(Stream.of(Long.toString(pid())), Stream.of(command))
