@@ -110,12 +110,18 @@ final class Disks {
         return 2 * lost < membership.voters().size();
     }
 
-    /** Returns whether these nodes, with their current disks, form a majority of the membership's voters. */
+    /**
+     * Returns whether these nodes, with their current disks, form a majority of the membership's voters. Any other
+     * returning member counts as a voter, because its last acknowledgement may still make it one.
+     */
     boolean isMajority(SortedSet<NodeId> nodes, Membership membership) {
         long able = membership.voters().stream()
                 .filter(nodes::contains)
                 .filter(id -> isIntact(membership.member(id).orElseThrow()))
                 .count();
-        return 2 * able > membership.voters().size();
+        long returning = membership.members().stream()
+                .filter(member -> member.role() == Member.Role.RETURNING && !nodes.contains(member.id()))
+                .count();
+        return 2 * able > membership.voters().size() + returning;
     }
 }

@@ -85,11 +85,13 @@ class PlantedDefectsTest {
     @Test
     void everyInvariantIsActuallyChecked() {
         var checked = EnumSet.noneOf(Invariant.class);
-        for (long seed = 1; seed <= 10 && checked.size() < Invariant.values().length; seed++) {
-            checked.addAll(Simulation.run(new Scenario(seed, 3, 8_000, Set.of(Fault.LOSS, Fault.CRASH)))
-                    .checker()
-                    .checks()
-                    .keySet());
+        for (Invariant invariant : Invariant.values()) {
+            for (long seed = firstSeed(invariant); seed <= SEEDS_MAX && !checked.contains(invariant); seed++) {
+                checked.addAll(Simulation.run(scenario(invariant, seed))
+                        .checker()
+                        .checks()
+                        .keySet());
+            }
         }
 
         assertThat(checked).containsExactlyInAnyOrder(Invariant.values());

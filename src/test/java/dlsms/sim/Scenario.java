@@ -18,6 +18,11 @@ record Scenario(long seed, int nodes, int events, Set<Fault> faults, Workload wo
     private static final int EVENTS_MIN = 10_000;
     private static final int EVENTS_MAX = 16_000;
 
+    Scenario {
+        // The order of the set decides which fault is drawn, and a replay must draw the same.
+        faults = faults.isEmpty() ? Set.of() : EnumSet.copyOf(faults);
+    }
+
     Scenario(long seed, int nodes, int events, Set<Fault> faults) {
         this(seed, nodes, events, faults, Workload.CLIENTS);
     }
