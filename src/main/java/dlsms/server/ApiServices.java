@@ -34,7 +34,6 @@ import dlsms.feature.reports.ReportApi;
 import dlsms.feature.reservations.ChangeLists;
 import dlsms.feature.reservations.DailyDrawApi;
 import dlsms.feature.reservations.DailyDraws;
-import dlsms.feature.reservations.FreeTimeApi;
 import dlsms.feature.reservations.ReservationApi;
 import dlsms.feature.reservations.ReservationChangeApi;
 import dlsms.feature.reservations.RoomApi;
@@ -109,7 +108,6 @@ public record ApiServices(
                         gateway, useCases.reservations(), useCases.rooms(), useCases.calendars(), access.accounts()),
                 new ReservationChangeApi(new ChangeLists(gateway, useCases.reservations()), channels),
                 new SuggestionApi(gateway, useCases.reservations()),
-                new FreeTimeApi(gateway),
                 new RoomApi(useCases.rooms(), useCases.reservations(), access.accounts()),
                 new DailyDrawApi(new DailyDraws(gateway), useCases.rooms(), access.accounts()),
                 new LoanApi(useCases.loans(), access.accounts(), channels),

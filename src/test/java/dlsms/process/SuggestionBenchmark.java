@@ -116,7 +116,11 @@ class SuggestionBenchmark {
                         .collect(Collectors.joining("&", ends + "?", "")));
         paths.put("ListWalkInEnds", "/v1/seats/1/walkInEnds");
         paths.put("ListFullDays", "/v1/branches/Library0/fullDays?area=Room0&day_count=31&from_date=" + day);
-        paths.put("ListPossibleAreas", "/v1/branches/Library0/possibleAreas?" + period);
+        paths.put("ListAlternatives, a seat", "/v1/branches/Library0/alternatives?seat_id=1&" + period);
+        paths.put(
+                "ListAlternatives, a full area",
+                "/v1/branches/Library0/alternatives?area=Room0&start_time=%sT09:00:00Z&end_time=%1$sT18:00:00Z"
+                        .formatted(day.plusDays(1)));
         return paths;
     }
 

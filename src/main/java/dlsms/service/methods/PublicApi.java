@@ -10,7 +10,6 @@ import dlsms.wire.v1.Audit;
 import dlsms.wire.v1.BookingRulesProto;
 import dlsms.wire.v1.DailyDrawsProto;
 import dlsms.wire.v1.Doctor;
-import dlsms.wire.v1.FreeTimesProto;
 import dlsms.wire.v1.Imports;
 import dlsms.wire.v1.LibraryProto;
 import dlsms.wire.v1.LoansProto;
@@ -49,7 +48,6 @@ public final class PublicApi {
                 Reservations.getDescriptor(),
                 ReservationChangesProto.getDescriptor(),
                 SuggestionsProto.getDescriptor(),
-                FreeTimesProto.getDescriptor(),
                 RoomsProto.getDescriptor(),
                 LoansProto.getDescriptor(),
                 AllocationsProto.getDescriptor(),

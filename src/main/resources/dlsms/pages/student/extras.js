@@ -8,6 +8,7 @@ export { myDataView } from './privacy/my-data.js';
 export { calendar } from './seats/calendar.js';
 export { drawPage } from './seats/draw-entry.js';
 export { seriesSheet } from './seats/series.js';
+export { nearestSeat, otherChoices } from './seats/suggestions.js';
 
 const pageStyles = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel=stylesheet]'));
 

@@ -5,8 +5,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.SeatId;
@@ -126,6 +129,12 @@ record RandomCampus(Campus campus, Random dice) {
     boolean accepts(UserId user, LibraryCommand command) {
         return DryRun.of(RULES, state(), Library.student(user.value()), now(), command)
                 .isAcceptedWithPresence();
+    }
+
+    boolean needsParty(UserId user, Seat seat, Instant start) {
+        BookingRules rules = LibraryRules.rulesFor(state(), seat, user, start);
+        return rules.value(BookingRule.PEOPLE_MIN).orElse(1) > 1
+                || rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0) > 0;
     }
 
     Trials trialsFor(UserId user) {

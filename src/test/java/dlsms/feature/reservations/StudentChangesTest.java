@@ -384,8 +384,8 @@ class StudentChangesTest {
         Object clock = browser.run(
                 "return (await import('/modules/shared/base/times.js'))" + ".formatClock(new Date(arguments[0]))",
                 free.toString());
-        browser.awaitThat(
-                "return document.querySelector('.none p')?.textContent === 'The next seat is free at " + clock + ".'");
+        browser.press(".none .other-times");
+        browser.awaitThat("return document.querySelector('.none .then')?.textContent.endsWith('" + clock + "')");
         alice.check("full");
         browser.press(".none .then");
         browser.await(".seat.free", "A10");

@@ -76,4 +76,79 @@ class SuggestionsPageTest {
                         .toString())
                 .contains("window");
     }
+
+    @Test
+    void twoSeatsThatCoverThePeriodAreReservedWithOneTap() {
+        Instant change =
+                alice.node.testNode.clock.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.MINUTES);
+        int first = alice.newSeat("Attic", "Z1", 100, 100, "window");
+        int second = alice.newSeat("Attic", "Z2", 300, 100, "window");
+        alice.othersTake(first, change, Duration.ofHours(5));
+        Instant now = alice.node.testNode.clock.now();
+        alice.othersTake(second, now, Duration.between(now, change));
+        alice.signIn("/");
+        alice.showArea("Attic");
+
+        browser.await(".none .two-seats", "then Z2 until");
+
+        browser.await(".none", "You need to check in at each seat.");
+        browser.await(".none .shorter", "Reserve seat Z1 until");
+        for (int[] size : new int[][] {{1280, 800}, {360, 600}, {390, 720}}) {
+            browser.resize(size[0], size[1]);
+            browser.awaitThat("const { top, bottom } = document.querySelector('.two-seats').getBoundingClientRect();"
+                    + "return top >= 0 && bottom <= innerHeight");
+            alice.check("two-seats-" + size[0]);
+        }
+        browser.press(".none .two-seats");
+        browser.await(".mine", "Z1");
+        alice.check("two-seats-reserved");
+        assertThat(alice.reservations())
+                .extracting(each -> each.get("seat_id").getAsInt())
+                .containsExactly(first, second);
+        assertThat(alice.reservations().getFirst().get("end_time").getAsString())
+                .isEqualTo(change.toString());
+    }
+
+    @Test
+    void fullAreaAsksForOtherTimesOnlyAfterATap() {
+        alice.othersTake(alice.newSeat("Attic", "Z1", 100, 100, "window"), Duration.ofHours(5));
+        alice.othersTake(alice.newSeat("Attic", "Z2", 300, 100, "window"), Duration.ofHours(6));
+        alice.signIn("/");
+        alice.showArea("Attic");
+        browser.find(".none .other-times");
+        browser.awaitResponses();
+        alice.check("full-area");
+        assertThat(browser.ask("return performance.getEntriesByType('resource').map(each => each.name).join()"))
+                .asString()
+                .contains("overview")
+                .doesNotContain("alternatives", "extras");
+
+        browser.press(".none .other-times");
+
+        browser.find(".none .then");
+        alice.check("full-area-later");
+        browser.press(".none .then");
+        browser.await(".seat.free", "Z1");
+    }
+
+    @Test
+    void nearestSeatIsOneThatTheRulesAllow() {
+        int taken = alice.newSeat("Attic", "Z1", 100, 100, "window");
+        alice.othersTake(taken, Duration.ofHours(5));
+        alice.staff("/v1/bookingRules:set", """
+                {"branch":"Engineering Library","groups_only":"doctoral"}""");
+        alice.newSeat("Loft", "L1", 100, 100, "window");
+        for (String area : new String[] {"Attic", "Loft"}) {
+            alice.staff("/v1/bookingRules:set", """
+                    {"branch":"Engineering Library","area":"%s","groups_only":""}""".formatted(area));
+        }
+
+        alice.signIn("/s/" + taken);
+
+        browser.await(".desk", "The nearest free seat is L1 in Loft.");
+        alice.check("desk-nearest-elsewhere");
+        browser.press(".desk .beside");
+        browser.awaitNo(".desk .beside");
+        assertThat(alice.reservations()).singleElement().asString().contains("Loft");
+    }
 }

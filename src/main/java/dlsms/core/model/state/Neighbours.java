@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * are neighbours. Otherwise, if all seats are on the plan, seats that are close together are neighbours. Otherwise a
  * seat's neighbours are the previous and the next seat by id.
  */
-final class Neighbours {
+public final class Neighbours {
 
     /**
      * The maximum distance between neighbouring seats, as a multiple of the typical distance between seats. The factor
@@ -35,7 +35,7 @@ final class Neighbours {
     private final Picture.File picture;
 
     /** @param seats the area's seats, ordered by id */
-    Neighbours(List<Seat> seats, PlaceDetails area) {
+    public Neighbours(List<Seat> seats, PlaceDetails area) {
         picture = area.picture().file();
         List<Seat> seatsOnPlan = seats.stream()
                 .filter(seat -> seat.details().position().isPresent())
@@ -52,7 +52,7 @@ final class Neighbours {
     }
 
     /** Returns the seat's neighbours. The list may include the seat itself. */
-    List<Seat> of(Seat seat) {
+    public List<Seat> of(Seat seat) {
         return bySeat.getOrDefault(seat.id(), List.of());
     }
 

@@ -11,6 +11,7 @@ import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -89,6 +90,24 @@ public final class SeatSchedule {
         return turnoversDuring(period).stream()
                 .filter(each -> each.excludes(user))
                 .toList();
+    }
+
+    /**
+     * Returns the parts of a period in which the seat is free for a user, in order. Turnovers in the past and
+     * reservations that are over don't count, because a new reservation starts after them.
+     *
+     * @param isGivenUp selects the reservations that the user would give up
+     */
+    public List<Slot> freePeriodsFor(UserId user, Slot period, Instant now, Predicate<Reservation> isGivenUp) {
+        if (seat.maintenance()) {
+            return List.of();
+        }
+        Slot remainder = period.from(now);
+        List<Slot> taken = new ArrayList<>(unavailablePeriods);
+        holds.stream().filter(hold -> hold.user().equals(user)).forEach(hold -> taken.remove(hold.slot()));
+        reservationsDuring(remainder).stream().filter(isGivenUp.negate()).forEach(each -> taken.add(each.slot()));
+        turnoversExcluding(user, remainder).forEach(each -> taken.add(each.slot()));
+        return period.withoutAll(taken);
     }
 
     /** Returns the times for which the seat is held: for users on the waitlist, or after an early check-in. */

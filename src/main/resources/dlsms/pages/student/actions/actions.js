@@ -11,8 +11,9 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
-import { availability, isPending, isReported, isRoom, isTaken } from '../../shared/domain/availability.js';
+import { isPending, isTaken } from '../../shared/domain/availability.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
+import { askAlternatives } from '../state/ask-alternatives.js';
 import * as feedback from '../state/feedback.js';
 import { warnOfGuestsWithoutEmail } from '../state/guests.js';
 import { rememberSeat } from '../state/last-seat.js';
@@ -23,7 +24,7 @@ import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { isDigitsFormShown, withProof } from '../state/proof.js';
 import { show } from '../state/render.js';
-import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
+import { rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
 import { attempt } from './attempt.js';
 import { changeAll, changeAllowed, partlyDoneText } from './group-changes.js';
@@ -136,7 +137,7 @@ async function createBatch(batch, people) {
       const { seat_id: seat, start_time: start } = batch[Number(item) - 1];
       const day = formatShortDay(start);
       error.message = `${seatName(seat)}, ${day}: ${refusalText({ reason: error.reason, details })}`;
-      const otherWeeks = batch.filter((each) => each.start_time.getTime() !== start.getTime());
+      const otherWeeks = batch.filter((each) => formatShortDay(each.start_time) !== day);
       if (otherWeeks.length) {
         feedback.suggest({ text: say('several.without', { day }), act: () => reserveAll(otherWeeks, people) });
       }
@@ -152,7 +153,7 @@ async function createBatch(batch, people) {
 const offerEarlierEndOnRefusal = ([first, ...rest], people, retry) =>
   alternativeOfferHandler({
     wanted: { ...first, ...people },
-    ends: rest.length ? [] : undefined,
+    isBatch: rest.length > 0,
     until: (end) => ({
       text: say('out.instead', { when: formatPeriod(first.start_time, end) }),
       act: () => retry({ ...first, end_time: end }),
@@ -317,7 +318,7 @@ export const reportProblem = (oldReservation, kind, description = '') =>
     const currentReservation = await post(path, { kind, description, code });
     rememberSeat(currentReservation.seat_id);
     if (currentReservation.id === oldReservation.id) {
-      offerOtherSeats(currentReservation);
+      await offerOtherSeats(currentReservation);
       return '';
     }
     const seatValues = currentReservation.area === oldReservation.area ? seatTextValues : seatAndArea;
@@ -327,21 +328,15 @@ export const reportProblem = (oldReservation, kind, description = '') =>
   });
 
 /** Points to the free seats that the server didn't consider similar. @param {Reservation} reservation */
-function offerOtherSeats(reservation) {
-  const [from, until] = [notBeforeNow(parseTime(reservation.start_time)), parseTime(reservation.end_time)];
-  const areas = [...(place.live?.seats.values() ?? [])]
-    .filter(
-      (seat) =>
-        seat.branch === reservation.branch
-        && isRoom(seat) === Boolean(reservation.group_room)
-        && !isReported(seat, from)
-        && availability(seat, { from, until, closing: until }, [reservation]).kind === 'free',
-    )
-    .map((seat) => seat.area);
-  const area = areas.includes(reservation.area) ? reservation.area : areas[0];
+async function offerOtherSeats(reservation) {
+  const query = { seat_id: reservation.seat_id, moved_reservation_id: reservation.id };
+  const found = await askAlternatives(reservation.branch, query).catch(() => undefined); // the report is made anyway
+  const area = found?.seats[0]?.area;
   const values = seatTextValues(reservation.seat_id);
-  feedback.showNotice(say(area ? 'problem.others-free' : 'problem.none-free', values));
-  feedback.suggest(area ? { text: say('mine.move', values), act: () => beginMove(reservation, area) } : undefined);
+  feedback.showNotice(say(area === undefined ? 'problem.none-free' : 'problem.others-free', values));
+  feedback.suggest(
+    area === undefined ? area : { text: say('mine.move', values), act: () => beginMove(reservation, area) },
+  );
 }
 
 /** Lets the user choose another seat for the rest of a reservation. @param {Reservation} reservation */

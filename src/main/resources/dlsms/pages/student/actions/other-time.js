@@ -1,16 +1,19 @@
 /** Offers a time that would work after the requested time was refused. */
 
-import { ask, Problem } from '../../shared/api/api.js';
+import { ask } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
 import { parseTime } from '../../shared/base/times.js';
 import { isTaken } from '../../shared/domain/availability.js';
+import { askAlternatives } from '../state/ask-alternatives.js';
 import * as feedback from '../state/feedback.js';
+import * as place from '../state/place.js';
 import { currentSelection } from '../state/refusal.js';
 import { show } from '../state/render.js';
-import { endChoices, laterStartAction } from '../state/requested-period.js';
+import { laterStartAction } from '../state/requested-period.js';
 import * as route from '../state/route.js';
 import { afterAction } from './attempt.js';
 
+/** @typedef {import('../../shared/api/api.js').Problem} Problem */
 /** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('../state/types.js').Wanted} Wanted */
 /** @typedef {{text: string, act: () => void}} WayOut */
@@ -19,7 +22,7 @@ import { afterAction } from './attempt.js';
  * @property {Wanted & Partial<import('../state/types.js').People>} wanted
  * @property {Reservation[]} [old] the reservations that are being moved or extended
  * @property {boolean} [isMove]
- * @property {Date[]} [ends] the earlier ends to consider for a new reservation; by default those of the time sheet
+ * @property {boolean} [isBatch] whether it is one of several new reservations, for which no earlier end is offered
  * @property {(end: Date) => WayOut} until returns the offer for an earlier end
  * @property {(refusal: Problem) => WayOut | undefined} [otherwise] returns the offer if no earlier end works
  */
@@ -49,7 +52,7 @@ export function alternativeOfferHandler(request) {
  */
 async function offerAlternative(refusal, request, fingerprint) {
   const end =
-    endDependentRefusals.test(refusal.reason) || (request.old && isTaken(refusal))
+    !request.isBatch && (endDependentRefusals.test(refusal.reason) || (request.old && isTaken(refusal)))
       ? await findLatestEnd(request)
       : undefined;
   if (feedback.notice !== refusal.message || fingerprint !== currentSelection()) {
@@ -90,7 +93,7 @@ export async function possibleEnds([{ id }, ...others], move) {
 }
 
 /** Returns the latest end before the refused one that the server would accept. @param {Request} request */
-async function findLatestEnd({ wanted, old: group, isMove, ends: candidateEnds }) {
+async function findLatestEnd({ wanted, old: group, isMove }) {
   const { start_time: from, end_time: until } = wanted;
   if (group) {
     const { ends } = await possibleEnds(group, isMove ? wanted : undefined);
@@ -99,22 +102,8 @@ async function findLatestEnd({ wanted, old: group, isMove, ends: candidateEnds }
     const isUnchanged = seat === wanted.seat_id && +parseTime(start) === +from && +parseTime(oldEnd) === Number(end);
     return isUnchanged ? undefined : end;
   }
-  const ends = (candidateEnds ?? endChoices({ from, until, closing: until })).filter((end) => end < until);
-  let [lastAllowedIndex, firstRefusedIndex] = [-1, ends.length];
-  while (firstRefusedIndex - lastAllowedIndex > 1) {
-    const middle = Math.floor((lastAllowedIndex + firstRefusedIndex) / 2);
-    if (await isAllowed({ ...wanted, end_time: ends[middle] })) {
-      lastAllowedIndex = middle;
-    } else {
-      firstRefusedIndex = middle;
-    }
-  }
-  return ends[lastAllowedIndex];
+  const { seat_id: seat, people } = wanted;
+  const { shorter } = await askAlternatives(place.branch, { seat_id: seat, start_time: from, end_time: until, people });
+  const [part] = shorter?.reservations ?? [];
+  return part && part.seat_id === seat ? parseTime(part.end_time) : undefined;
 }
-
-/** @param {Wanted} requestedStay */
-const isAllowed = (requestedStay) =>
-  ask('/v1/reservations', { verb: 'POST', body: { ...requestedStay, validate_only: true } }).then(
-    () => true,
-    (error) => (error instanceof Problem && !error.isTemporary ? false : Promise.reject(error)),
-  );

@@ -4,22 +4,22 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatEnd, libraryNow } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { isReported, isRoom, seatLabel, overlaps, availability, isTaken } from '../../shared/domain/availability.js';
+import { isRoom, seatLabel, overlaps, availability, isTaken } from '../../shared/domain/availability.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { displayWidth, seatStateText } from '../../shared/ui/seat-plan.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { reasonCannotReserve } from '../account/barred.js';
-import { reserve, sitDown } from '../actions/actions.js';
+import { sitDown } from '../actions/actions.js';
 import { offlineNotice, reservationCard, disabledOfflineNote } from '../reservations/card.js';
 import { refusalMessage } from '../reservations/menu.js';
 import { invitationList } from '../reservations/invitations.js';
-import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
-import { nearestTo } from '../seats/choice.js';
+import { resolveOverlap, moveOffer } from '../reservations/own-seat.js';
+import { nearestSeatSuggestion } from '../seats/alternatives.js';
 import { reportNote, waitlistButton } from '../seats/sheet.js';
 import { durationChips } from '../seats/when.js';
 import { rulesAt, watchBranch } from '../state/load.js';
 import * as mine from '../state/mine.js';
-import { seatTextValues, rememberSeatName, areaName, locationText } from '../state/names.js';
+import { rememberSeatName, locationText } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { validScanProof } from '../state/proof.js';
@@ -104,7 +104,7 @@ function seatOptions(seat, wish, actions) {
     return html`<p class="state">${seatStateText(seatState)}</p><p class="barred">${restriction}</p>`;
   }
   if (!isFree) {
-    return takenNotice(seat, seatState, wish, reservationToMove);
+    return takenNotice(seat, seatState, wish);
   }
   const sitDownAction = actions.find((each) => each.kind === 'SIT_DOWN');
   if (!reservationToMove && sitDownAction?.reason === 'RESERVATION_NEEDED') {
@@ -155,50 +155,9 @@ function reserveFirstButton(seat, seatState, refusalText) {
  * @param {Seat} seat
  * @param {import('../../shared/domain/availability.js').Standing} seatState
  * @param {Wish} wish
- * @param {import('../state/types.js').Reservation} [oldReservation] the user's reservation that would have to move
  */
-function takenNotice(seat, seatState, wish, oldReservation) {
-  const freeSeats = [...(place.live?.seats.values() ?? [])]
-    .map((each) => ({ seat: each, now: availability(each, wish, mine.reservations), fits: true }))
-    .filter(
-      (each) =>
-        each.now.kind === 'free'
-        && !isReported(each.seat, wish.from)
-        && (!oldReservation || canMove(oldReservation, each.seat)),
-    );
-  const nearestSeat = nearestTo(seat, freeSeats);
-  const area = areaName(nearestSeat?.seat.area);
-  return html`
-    <p class="state">${seatStateText(seatState)}</p>
-    ${
-      nearestSeat
-        ? html`
-      <p>${
-        nearestSeat.seat.area === seat.area
-          ? say('desk.next', seatTextValues(nearestSeat.seat.id))
-          : say('desk.next-area', { ...seatTextValues(nearestSeat.seat.id), area })
-      }</p>
-      ${takeSeatButton(nearestSeat.seat, wish.from, endForSeat(wish, nearestSeat.now))}`
-        : place.live?.isKnown
-          ? html`<p>${say('desk.none')}</p>`
-          : nothing
-    }
-    ${seatState.kind === 'taken' && !isWalkInOnly(rulesAt(seat)) ? waitlistButton(seat, wish) : nothing}
-    ${reportButton()}`;
-}
-
-/**
- * Renders the button that reserves a seat, or moves the user to it.
- * @param {Seat} seat @param {Date} from @param {Date} requestedEnd the end
- */
-function takeSeatButton(seat, from, requestedEnd) {
-  const { until, old: oldReservation } = resolveOverlap(seat, from, requestedEnd);
-  if (oldReservation) {
-    return moveOffer(oldReservation, seat, say('out.move', seatTextValues(seat.id)));
-  }
-  return isWalkInOnly(rulesAt(seat))
-    ? html`<p class="small">${say('rule.only-sitting-down')}</p>`
-    : html`
-    <button class="main wide" @click=${() => reserve(seat, from, until)}>
-      ${say('desk.reserve-next', { ...seatTextValues(seat.id), time: formatEnd(until) })}</button>`;
-}
+const takenNotice = (seat, seatState, wish) => html`
+  <p class="state">${seatStateText(seatState)}</p>
+  ${nearestSeatSuggestion(seat, wish)}
+  ${seatState.kind === 'taken' && !isWalkInOnly(rulesAt(seat)) ? waitlistButton(seat, wish) : nothing}
+  ${reportButton()}`;

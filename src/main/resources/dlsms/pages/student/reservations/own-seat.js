@@ -65,7 +65,7 @@ export function resolveOverlap(seat, from, until) {
 }
 
 /** Whether the seat is free for the rest of a reservation. @param {Reservation} oldReservation @param {Seat} seat */
-export function canMove(oldReservation, seat) {
+function canMove(oldReservation, seat) {
   const until = parseTime(oldReservation.end_time);
   return (
     canMoveToKind(oldReservation, seat)

@@ -100,7 +100,7 @@ function medianDistance(seats) {
  * @param {Shown[]} area all seats of the area
  * @returns {(one: Seat, other: Seat) => boolean}
  */
-export function adjacencyTest(area) {
+function adjacencyTest(area) {
   const placedSeats = area.map(({ seat }) => seat).filter((seat) => seat.position);
   if (placedSeats.length > 1) {
     const distanceMax = adjacencyFactor * medianDistance(placedSeats);

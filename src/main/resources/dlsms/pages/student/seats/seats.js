@@ -268,7 +268,7 @@ function seatsPage(wish, seats, isStale) {
       : isWalkIn
         ? walkInOnlySheet()
         : !proposal
-          ? noAdjacentSeatsView(wish, requestedSeatCount(seats.map((each) => each.seat)))
+          ? noAdjacentSeatsView(wish, seats, requestedSeatCount(seats.map((each) => each.seat)))
           : seats.length && !freeSeats.length && !hasOverlappingReservation(wish)
             ? noFreeSeatView(wish, seats, !candidates.length)
             : nothing;
@@ -284,7 +284,7 @@ function seatsPage(wish, seats, isStale) {
         : candidates.length
           ? anySeatSheet(candidates, wish, freeSeats)
           : group.length
-            ? seatSheet(group, wish, seats, restriction)
+            ? seatSheet(group, wish, restriction)
             : nothing;
   return html`
     <main class=${isStale ? 'find old' : 'find'}>

@@ -43,10 +43,9 @@ const freeUntil = ({ now: seatState }) => seatState.until?.getTime() ?? Infinity
 /**
  * @param {Shown[]} group the chosen seat, and those that are reserved with it
  * @param {Wish} wish
- * @param {Shown[]} area all seats of the area
  * @param {unknown} [restriction] why the user can't make another reservation
  */
-export function seatSheet(group, wish, area, restriction) {
+export function seatSheet(group, wish, restriction) {
   const [shown] = group;
   const { seat } = shown;
   const isOpen = seat.id === selection.chosen; // an open sheet shows all details
@@ -89,7 +88,7 @@ export function seatSheet(group, wish, area, restriction) {
           : nothing
       }
       ${isOpen ? turnoverNote(seat) : nothing}
-      ${needsAlternative && !isBarred ? nearestSeatSuggestion(shown, wish, area) : nothing}
+      ${needsAlternative && !isBarred ? nearestSeatSuggestion(seat, wish) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
       ${
         isBarred

@@ -15,6 +15,8 @@ import { show } from './render.js';
  *     calendar
  * @property {(series: import('./selection.js').Series, close: () => void) => unknown} seriesSheet
  * @property {(wish: Wish, area: Shown[], drawTime: Date) => unknown} drawPage
+ * @property {(seat: import('./types.js').Seat, wish: Wish) => unknown} nearestSeat
+ * @property {(wish: Wish, view: {freeAreas: string[], wasAsked: boolean}) => unknown} otherChoices
  * @property {() => unknown} loansPage
  * @property {() => unknown} scanPage
  * @property {(settings: MessageSettings) => unknown} emailPrompt

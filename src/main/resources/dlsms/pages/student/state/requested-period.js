@@ -136,9 +136,11 @@ function nextStart(from) {
  */
 export function laterStartAction(from) {
   const start = nextStart(from);
-  if (!start) {
-    return undefined;
-  }
+  return start && startAction(start);
+}
+
+/** Returns the text and the action of a button that selects a start. @param {Date} start */
+export function startAction(start) {
   const today = isoDate(libraryNow());
   const day =
     isoDate(start) === today
