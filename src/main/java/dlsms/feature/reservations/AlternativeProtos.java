@@ -40,8 +40,10 @@ final class AlternativeProtos {
                         request.getOnlySeatIdsCount() <= ONLY_SEATS_MAX,
                         "only_seat_ids",
                         "only_seat_ids must have at most " + ONLY_SEATS_MAX + " items"));
-        Optional<Reservation> keptTimes = request.hasEndTime() ? Optional.empty() : moved;
-        Slot period = remainder(keptTimes.map(Reservation::slot).orElseGet(() -> periodOf(request, now)), now);
+        Slot asked = periodOf(request, now);
+        Optional<Reservation> keptTimes = moved.filter(
+                each -> !request.hasStartTime() && each.slot().end().equals(asked.end()));
+        Slot period = remainder(keptTimes.map(Reservation::slot).orElse(asked), now);
         int people = Math.max(
                 request.getPeople(), moved.map(each -> each.party().people()).orElse(1));
         SeatCriteria criteria = SeatPreferenceProtos.toCriteria(

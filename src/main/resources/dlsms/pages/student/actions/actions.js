@@ -329,7 +329,7 @@ export const reportProblem = (oldReservation, kind, description = '') =>
 
 /** Points to the free seats that the server didn't consider similar. @param {Reservation} reservation */
 async function offerOtherSeats(reservation) {
-  const query = { seat_id: reservation.seat_id, moved_reservation_id: reservation.id };
+  const query = { seat_id: reservation.seat_id, moved_reservation_id: reservation.id, end_time: reservation.end_time };
   const found = await askAlternatives(reservation.branch, query).catch(() => undefined); // the report is made anyway
   const area = found?.seats[0]?.area;
   const values = seatTextValues(reservation.seat_id);

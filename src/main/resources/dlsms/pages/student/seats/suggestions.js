@@ -45,7 +45,7 @@ function read({ from, until }, { seat, old = selection.isMoving ? selection.chan
     area: place.area,
     seat_id: seat?.id,
     moved_reservation_id: moved?.id,
-    ...(old ? {} : { start_time: from, end_time: until }),
+    ...(old ? { end_time: old.end_time } : { start_time: from, end_time: until }),
     ...(route.desk ? {} : filters(Boolean(moved))),
   });
   return readPath({ subject: `${path} ${mine.refreshes}`, version: place.rules });
