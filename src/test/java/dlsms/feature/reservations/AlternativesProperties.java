@@ -65,8 +65,7 @@ class AlternativesProperties {
                 : hour.plus(Duration.ofHours(dice.nextInt(1, 30)));
         var period = new Slot(start, start.truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(dice.nextInt(1, 5))));
         Seat seat = random.pick(desks(random).toList());
-        List<String> features =
-                seat.features().stream().filter(_ -> dice.nextBoolean()).toList();
+        List<String> features = seat.features().stream().limit(dice.nextInt(3)).toList();
         return new Request(random, new UserId(dice.nextInt(1, 4)), seat.area(), features, period);
     }
 
