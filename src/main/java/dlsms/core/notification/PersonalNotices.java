@@ -15,6 +15,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import dlsms.core.storage.Outbox;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
@@ -43,7 +44,12 @@ public final class PersonalNotices {
      * @param through the last entry's index
      * @param missed the number of requested entries that are no longer in the outbox
      */
-    public record Batch(List<PersonalNotice> notices, List<RuleChange> ruleChanges, long through, long missed) {}
+    public record Batch(
+            List<PersonalNotice> notices,
+            List<RuleChange> ruleChanges,
+            List<UserId> erasedUsers,
+            long through,
+            long missed) {}
 
     /** Returns the notices for the next batch of entries after {@code index}. Skips entries no longer in the outbox. */
     public Batch after(long index) {
@@ -63,7 +69,13 @@ public final class PersonalNotices {
             notices.addAll(noticesOf.apply(entry));
             RuleChange.of(entry).ifPresent(ruleChanges::add);
         }
-        return new Batch(notices, ruleChanges, batch.through(), batch.after() - index);
+        List<UserId> erasedUsers = batch.entries().stream()
+                .flatMap(entry -> entry.events().stream())
+                .flatMap(event -> event.recordChange().stream())
+                .filter(changed -> changed.cause() == Cause.USER_ERASED)
+                .map(changed -> new UserId(changed.record().number()))
+                .toList();
+        return new Batch(notices, ruleChanges, erasedUsers, batch.through(), batch.after() - index);
     }
 
     /** Returns the notices of one log entry that the pages show. */

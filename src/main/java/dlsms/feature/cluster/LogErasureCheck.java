@@ -1,6 +1,7 @@
 package dlsms.feature.cluster;
 
 import dlsms.core.codec.Request;
+import dlsms.core.model.Guest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.command.AllocationCommand;
 import dlsms.core.model.command.ChangeReservations;
@@ -55,17 +56,18 @@ final class LogErasureCheck {
             return state -> checks.stream().anyMatch(check -> check.test(state));
         }
         if (command instanceof LibraryCommand.ReserveSeveral several) {
-            return state -> isErased(state, several.user());
+            return state -> isAnyErased(state, several.user(), several.party().guests());
         }
         if (command instanceof AllocationCommand.RemoveTicket removal) {
             return state -> state.loans().applications(removal.allocation()).byCode(removal.code()).stream()
                     .allMatch(each -> isErased(state, each.user()));
         }
         if (command instanceof LibraryCommand.Reserve reserve) {
-            return state -> isErased(state, reserve.user());
+            return state -> isAnyErased(state, reserve.user(), reserve.party().guests());
         }
         if (command instanceof LibraryCommand.ReserveAny any) {
-            return state -> isErased(state, any.criteria().user());
+            return state -> isAnyErased(
+                    state, any.criteria().user(), any.criteria().party().guests());
         }
         if (command instanceof LoanCommand.Lend lend) {
             return state -> isErased(state, lend.user());
@@ -81,8 +83,12 @@ final class LogErasureCheck {
             ReservationId id, Function<ReservationId, Optional<Reservation>> pastLookup) {
         Optional<Reservation> pastReservation = pastLookup.apply(id);
         return state -> state.reservation(id).or(() -> pastReservation).stream()
-                .allMatch(reservation -> isErased(state, reservation.user())
-                        || reservation.party().guests().stream().anyMatch(guest -> isErased(state, guest.user())));
+                .allMatch(reservation -> isAnyErased(
+                        state, reservation.user(), reservation.party().guests()));
+    }
+
+    private static boolean isAnyErased(LibraryState state, UserId host, List<Guest> guests) {
+        return isErased(state, host) || guests.stream().anyMatch(guest -> isErased(state, guest.user()));
     }
 
     private static boolean isErased(LibraryState state, UserId user) {

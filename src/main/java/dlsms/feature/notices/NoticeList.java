@@ -26,6 +26,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -56,6 +57,9 @@ public final class NoticeList {
     // requires the lock, but reading it does not.
     private final Map<UserId, Deque<PersonalNotice>> noticesByUser = new ConcurrentHashMap<>();
     private volatile long lastCachedIndex;
+
+    // The log entries whose reason an erasure has removed since their notices were cached.
+    private final Set<Long> entriesWithErasedReason = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isLoading = new AtomicBoolean();
 
     // Concurrent callers of tryLoad share one read, so that they don't queue behind the background load.
@@ -264,6 +268,7 @@ public final class NoticeList {
         if (from < applied) {
             PersonalNotices.Batch batch = notices.after(from);
             batch.notices().forEach(this::addToCache);
+            batch.erasedUsers().forEach(this::eraseReasons);
             while (cache.size() > CACHED_NOTICES_MAX) {
                 evictOldest();
             }
@@ -281,8 +286,19 @@ public final class NoticeList {
                 .addFirst(notice);
     }
 
+    /** All notices of an entry share its reason, which may identify the erased person. */
+    private void eraseReasons(UserId erased) {
+        noticesByUser.getOrDefault(erased, new ArrayDeque<>()).stream()
+                .filter(notice -> !notice.reason().isEmpty())
+                .forEach(notice -> entriesWithErasedReason.add(notice.id().index()));
+    }
+
     private void evictOldest() {
-        UserId user = cache.removeFirst().user();
+        PersonalNotice oldest = cache.removeFirst();
+        if (cache.isEmpty() || cache.getFirst().id().index() != oldest.id().index()) {
+            entriesWithErasedReason.remove(oldest.id().index());
+        }
+        UserId user = oldest.user();
         Deque<PersonalNotice> userNotices = noticesByUser.get(user);
         userNotices.removeLast();
         if (userNotices.isEmpty()) {
@@ -303,6 +319,7 @@ public final class NoticeList {
     private List<PersonalNotice> filterForReader(Deque<PersonalNotice> candidates, Reader reader) {
         return candidates.stream()
                 .filter(notice -> reader.receives(notice) && !hasRemovedHost(notice))
+                .map(notice -> entriesWithErasedReason.contains(notice.id().index()) ? notice.withReason("") : notice)
                 .toList();
     }
 }

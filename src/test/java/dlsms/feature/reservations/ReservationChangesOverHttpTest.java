@@ -132,6 +132,21 @@ class ReservationChangesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void erasureRemovesAListsReasonFromTheNoticesOfTheOthers() {
+        JsonCalls olaf = JsonCalls.student(node, "Olaf");
+        String cancel = "{'reservation_id':%d,'cancel':true}";
+        String changes = cancel.formatted(reserve(eve, 3, 9, 10)) + "," + cancel.formatted(reserve(olaf, 4, 9, 10));
+        staff.ok(CHANGE, "{'reason':'Eve is ill','changes':[" + changes + "]}");
+        assertThat(olaf.get("/v1/users/me/notices").toString()).contains("Eve is ill");
+
+        staff.ok("POST /v1/users/" + eve.id() + ":erase", "{}");
+
+        assertThat(olaf.get("/v1/users/me/notices").toString())
+                .contains("CANCELLED")
+                .doesNotContain("Eve");
+    }
+
+    @Test
     void retryByFormerStaffShowsNoPerson() {
         JsonCalls dora = JsonCalls.student(node, "Dora");
         String rights = "{'staff_of':{'role':'DESK','branches':['%s']}}";
