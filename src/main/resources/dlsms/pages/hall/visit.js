@@ -24,6 +24,11 @@ const durationHours = [1, 2, 3];
 /** Ends are rounded to the quarter hour. If a stay would be shorter by this much or more, the user is asked first. */
 const roundingMillis = 15 * 60_000;
 
+/** The refusals of one seat that another seat of its area may not get. */
+const seatRefusals = /^(SEAT_|OFFERED$|TOO_SHORT$)/;
+
+const quotaRefusals = /^(DAY|WEEK|MONTH|TERM)_TOO_LONG$/;
+
 /** Maps each kiosk action to its API method. */
 const methods = /** @type {const} */ ({ CHECK_IN: 'checkIn', END: 'end' });
 
@@ -41,6 +46,8 @@ export class KioskVisit {
     /** @type {Seat[]} */
     this.availableSeats = [];
     this.area = '';
+    /** Why the user can't take any seat in the area, or an empty string. */
+    this.areaRefusal = '';
     /**
      * The area names by id.
      * @type {Map<string, string>}
@@ -106,17 +113,39 @@ export class KioskVisit {
       ? { seats: [] }
       : await this.ask(`${branchPath}/seats?available_only=true`);
     const isClosed = !seats.length && !hasStartedReservation(mine) && (await this.isBranchClosed());
-    this.areaNames = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
-    this.isClosed = isClosed;
-    this.availableSeats = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) =>
+    /** @type {Seat[]} */
+    const sortedSeats = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) =>
       byName(seatLabel(one), seatLabel(other)),
     );
-    const first = this.availableSeats.find((seat) => !isRoom(seat)) ?? this.availableSeats[0];
-    this.area = this.availableSeats.some((seat) => seat.area === this.area) ? this.area : (first?.area ?? '');
+    const first = sortedSeats.find((seat) => !isRoom(seat)) ?? sortedSeats[0];
+    await this.chooseArea(
+      sortedSeats.some((seat) => seat.area === this.area) ? this.area : (first?.area ?? ''),
+      sortedSeats,
+    );
+    this.areaNames = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
+    this.isClosed = isClosed;
+    this.availableSeats = sortedSeats;
     // Current stays come first, so that a check-in doesn't move their "Check out" up to where "Check in" was.
     this.mine = mine.sort((one, other) => +isCheckedIn(other) - +isCheckedIn(one));
     this.confirmationText = confirmation;
     this.shorterStay = undefined;
+    return this;
+  }
+
+  /**
+   * Selects an area, and asks whether the user can take a desk there at all. Without an answer, its seats are offered.
+   * @param {string} area @param {Seat[]} seats
+   */
+  async chooseArea(area, seats = this.availableSeats) {
+    const desk = seats.find((seat) => seat.area === area && !isRoom(seat));
+    const { refusal } = (desk && (await this.ask(`/v1/seats/${desk.id}/walkInEnds`).catch(() => {}))) ?? {};
+    this.area = area;
+    this.areaRefusal =
+      !refusal || seatRefusals.test(refusal.reason)
+        ? ''
+        : quotaRefusals.test(refusal.reason)
+          ? say('kiosk-quota-used')
+          : refusalText({ ...refusal, detail: refusal.text });
     return this;
   }
 
@@ -212,13 +241,16 @@ export class KioskVisit {
         <p class="chips">${areas.map(
           (area) => html`
           <button class="chip" aria-pressed=${area === this.area}
-            @click=${() =>
-              attempt(async () => {
-                this.area = area;
-                return this;
-              })}>
+            @click=${() => attempt(() => this.chooseArea(area))}>
             ${this.areaNames.get(area)}</button>`,
         )}</p>
+        ${this.areaRefusal ? html`<p class="barred" role="status">${this.areaRefusal}</p>` : this.seatButtons(isBusy, attempt)}
+      </section>`;
+  }
+
+  /** @param {boolean} isBusy @param {Attempt} attempt */
+  seatButtons(isBusy, attempt) {
+    return html`
         <p class="chips">${durationHours.map(
           (hours) => html`
           <button class="chip" aria-pressed=${hours === this.hours}
@@ -236,8 +268,7 @@ export class KioskVisit {
           <li class=${displayWidth(seatLabel(seat)) > 8 ? 'long' : ''}><button data-seat=${seat.id} ?disabled=${isBusy}
             @click=${() => attempt(() => this.withProof((code) => this.sitDown(seat, code)))}>
             ${seat.label || seat.id}</button></li>`,
-          )}</ul>
-      </section>`;
+          )}</ul>`;
   }
 
   /** @param {{seat: Seat, end: number}} stay @param {boolean} isBusy @param {Attempt} attempt */

@@ -167,6 +167,9 @@ class KioskPageTest {
         staff.ok("POST /v1/bookingRules:set", "{'day_minutes_max':120}");
         browser.press(seatButton());
         browser.await("[role=alert]", "a day");
+        browser.await(".barred", "You have used up your time");
+        assertThat(browser.texts(".free-seats")).isEmpty();
+        alice.check("kiosk-quota-used");
     }
 
     @Test

@@ -101,6 +101,9 @@ class SuggestionsPageTest {
         }
         browser.press(".none .two-seats");
         browser.await(".mine", "Z1");
+        browser.press(".to-mine");
+        browser.await("main", "Seat Z2");
+        assertThat(browser.texts(".dates")).isEmpty();
         alice.check("two-seats-reserved");
         assertThat(alice.reservations())
                 .extracting(each -> each.get("seat_id").getAsInt())
@@ -150,5 +153,37 @@ class SuggestionsPageTest {
         browser.press(".desk .beside");
         browser.awaitNo(".desk .beside");
         assertThat(alice.reservations()).singleElement().asString().contains("Loft");
+    }
+
+    @Test
+    void nearestSeatFollowsWhatOthersTakeAndRelease() {
+        int taken = alice.newSeat("Attic", "Z1", 100, 100, "window");
+        int beside = alice.newSeat("Attic", "Z2", 300, 100, "window");
+        alice.othersTake(taken, Duration.ofHours(5));
+        alice.signIn("/s/" + taken);
+        browser.await(".desk", "The nearest free seat is Z2.");
+
+        alice.othersTake(beside, Duration.ofHours(5));
+        browser.await(".desk", " in Computer Lab.");
+
+        alice.newSeat("Attic", "Z3", 500, 100, "window");
+        browser.await(".desk", "The nearest free seat is Z3.");
+    }
+
+    @Test
+    void changeOfSeatInAFullAreaSuggestsAnotherArea() {
+        int own = alice.newSeat("Attic", "Z1", 100, 100, "window");
+        alice.othersTake(alice.newSeat("Attic", "Z2", 300, 100, "window"), Duration.ofHours(5));
+        Instant end = alice.node.testNode.clock.now().plus(Duration.ofHours(2));
+        alice.staff(
+                "/v1/seats/" + own + ":sitDown", "{\"user\":\"%d\",\"end_time\":\"%s\"}".formatted(WebNode.ALICE, end));
+        alice.signIn("/#mine");
+        browser.press(".mine .options");
+
+        browser.pressText("Change seat");
+
+        browser.await(".none button", "seats are free in");
+        assertThat(browser.texts(".none .wait")).isEmpty();
+        alice.check("move-from-full-area");
     }
 }

@@ -88,11 +88,13 @@ export const disabledOfflineNote = () =>
 
 /**
  * Whether a reservation is listed on the card of an earlier reservation in its series, rather than on a card of its
- * own. Once check-in is possible, the reservation gets its own card.
+ * own. It gets its own card once check-in is possible, or if it continues another one at a different seat.
  * @param {Reservation} reservation
  */
 const isLaterDate = (reservation) =>
-  !timesOf(reservation).canCheckIn && sameBatch(reservation)[0].start_time !== reservation.start_time;
+  !timesOf(reservation).canCheckIn
+  && sameBatch(reservation)[0].start_time !== reservation.start_time
+  && !sameBatch(reservation).some((each) => each.end_time === reservation.start_time);
 
 /** Returns the first reservation of each stay or series. @param {readonly Reservation[]} reservations */
 const firstOfEach = (reservations) => reservations.filter((each) => groupOf(each)[0] === each && !isLaterDate(each));

@@ -79,7 +79,7 @@ export function noFreeSeatView(wish, seats, offersAreas) {
       ${hasMatch ? nothing : html`<p>${say('out.no-match')}</p>`}
       ${otherChoices(wish, seats, offersAreas)}
       ${
-        mine.waiting.length || areSeatsClosed(seats, wish.from) || !hasMatch
+        mine.waiting.length || selection.isMoving || areSeatsClosed(seats, wish.from) || !hasMatch
           ? nothing
           : html`<button class="wait" @click=${() => joinWaitlist(wish.from, wish.until)}>
             ${say('seats.wait', { context: textContext(seats.every(({ seat }) => isRoom(seat))) })}</button>`

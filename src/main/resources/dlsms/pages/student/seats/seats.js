@@ -269,7 +269,7 @@ function seatsPage(wish, seats, isStale) {
         ? walkInOnlySheet()
         : !proposal
           ? noAdjacentSeatsView(wish, seats, requestedSeatCount(seats.map((each) => each.seat)))
-          : seats.length && !freeSeats.length && !hasOverlappingReservation(wish)
+          : seats.length && !freeSeats.length && (selection.isMoving || !hasOverlappingReservation(wish))
             ? noFreeSeatView(wish, seats, !candidates.length)
             : nothing;
   const isList = selection.isList[kindOf(seats)];

@@ -35,20 +35,44 @@ const favouritesMax = 200;
 const readPath = createReader((subject) => ask(subject.split(' ')[0]));
 
 /**
- * Reads the alternatives, and again after each action and each change of the rules or hours.
- * @param {{from: Date, until: Date}} period
+ * Reads the alternatives. They are read again after each action, and whenever the rules, the hours or the seats that
+ * matter have changed.
+ * @param {Wish} wish
  * @param {{seat?: Seat, old?: import('../state/types.js').Reservation}} [wanted] `old` would move with its times
  */
-function read({ from, until }, { seat, old = selection.isMoving ? selection.changing : undefined } = {}) {
+function read(wish, { seat, old = selection.isMoving ? selection.changing : undefined } = {}) {
   const moved = old ?? selection.changing;
   const path = alternativesPath(seat?.branch ?? place.branch, {
     area: place.area,
     seat_id: seat?.id,
     moved_reservation_id: moved?.id,
-    ...(old ? { end_time: old.end_time } : { start_time: from, end_time: until }),
+    ...(old ? { end_time: old.end_time } : { start_time: wish.from, end_time: wish.until }),
     ...(route.desk ? {} : filters(Boolean(moved))),
   });
-  return readPath({ subject: `${path} ${mine.refreshes}`, version: place.rules });
+  const alternatives = readPath({ subject: `${path} ${mine.refreshes}`, version: place.rules });
+  const found = alternatives.value;
+  if (found) {
+    const [before, now] = [planSummaries.get(found), planSummary(found, wish)];
+    planSummaries.set(found, now);
+    if (before && before !== now) {
+      queueMicrotask(() => alternatives.start());
+    }
+  }
+  return alternatives;
+}
+
+/** @type {WeakMap<Alternatives, string>} */
+const planSummaries = new WeakMap();
+
+/**
+ * Returns what an answer depends on: when its seats are taken, and which areas have free or partly free seats.
+ * @param {Alternatives} found @param {Wish} wish
+ */
+function planSummary({ seats: nearest, shorter, later, two_seats: twoSeats }, wish) {
+  const seats = place.live?.seats;
+  const suggested = [nearest[0], shorter, later, twoSeats].flatMap((each) => each?.reservations ?? []);
+  const states = [...(seats?.values() ?? [])].map((seat) => `${seat.area} ${availability(seat, wish, []).kind}`);
+  return JSON.stringify([suggested.map((each) => seats?.get(each.seat_id)?.taken), [...new Set(states)].sort()]);
 }
 
 /** @param {boolean} isMove */
@@ -104,12 +128,12 @@ function take(alternative, wish) {
   show();
 }
 
-/** Prefers a seat that nobody has taken since the answer. @param {Alternative[]} seats @param {Wish} wish */
+/** Skips the seats that were taken since the answer. @param {Alternative[]} seats @param {Wish} wish */
 const firstFree = (seats, wish) =>
   seats.find((each) => {
     const seat = seatOf(each);
-    return seat && availability(seat, wish, []).kind === 'free';
-  }) ?? seats[0];
+    return seat && availability(seat, wish, mine.reservations).kind !== 'taken';
+  });
 
 /** @param {Alternative} alternative */
 const nameValues = ({ reservations }) => ({
@@ -119,7 +143,7 @@ const nameValues = ({ reservations }) => ({
 
 /** @param {Alternative} alternative @param {Wish} wish */
 const untilText = (alternative, wish) =>
-  say(needsSheet(alternative) ? 'out.shorter' : 'desk.reserve-next', {
+  say('desk.reserve-next', {
     ...nameValues(alternative),
     time: formatEnd(partsOf(alternative)[0].end_time, wish.from),
   });
@@ -130,11 +154,11 @@ const untilText = (alternative, wish) =>
  */
 export function nearestSeat(seat, wish) {
   const { old, until } = resolveOverlap(seat, wish.from, wish.until);
-  const found = read({ from: wish.from, until }, { seat, old }).value;
+  const found = read({ ...wish, until }, { seat, old }).value;
   const best = found && (firstFree(found.seats, wish) ?? (route.desk ? found.shorter : undefined));
   const other = best && seatOf(best);
   if (!best || !other) {
-    return found && route.desk && !best ? html`<p>${say('desk.none')}</p>` : nothing;
+    return found && route.desk && !found.seats.length && !best ? html`<p>${say('desk.none')}</p>` : nothing;
   }
   const values = nameValues(best);
   const text = route.desk ? untilText(best, wish) : say(best.beside ? 'out.beside' : 'out.nearest', values);
