@@ -24,9 +24,8 @@ const durationHours = [1, 2, 3];
 /** Ends are rounded to the quarter hour. If a stay would be shorter by this much or more, the user is asked first. */
 const roundingMillis = 15 * 60_000;
 
-/** The refusals of one seat that another seat of its area may not get. */
-const seatRefusals = /^(SEAT_|OFFERED$|TOO_SHORT$)/;
-
+/** The refusals that the user would get at every seat of an area, and can't resolve at the kiosk. */
+const areaRefusals = /^(BLOCKED|PAUSED(_HERE)?|ONLY_FOR_GROUPS|NOT_FOR_GROUP|RESERVATION_NEEDED|\w+_HAS_ENOUGH)$/;
 const quotaRefusals = /^(DAY|WEEK|MONTH|TERM)_TOO_LONG$/;
 
 /** Maps each kiosk action to its API method. */
@@ -140,12 +139,11 @@ export class KioskVisit {
     const desk = seats.find((seat) => seat.area === area && !isRoom(seat));
     const { refusal } = (desk && (await this.ask(`/v1/seats/${desk.id}/walkInEnds`).catch(() => {}))) ?? {};
     this.area = area;
-    this.areaRefusal =
-      !refusal || seatRefusals.test(refusal.reason)
-        ? ''
-        : quotaRefusals.test(refusal.reason)
-          ? say('kiosk-quota-used')
-          : refusalText({ ...refusal, detail: refusal.text });
+    this.areaRefusal = quotaRefusals.test(refusal?.reason)
+      ? say('kiosk-quota-used')
+      : areaRefusals.test(refusal?.reason)
+        ? refusalText({ ...refusal, detail: refusal.text })
+        : '';
     return this;
   }
 
@@ -244,7 +242,11 @@ export class KioskVisit {
             @click=${() => attempt(() => this.chooseArea(area))}>
             ${this.areaNames.get(area)}</button>`,
         )}</p>
-        ${this.areaRefusal ? html`<p class="barred" role="status">${this.areaRefusal}</p>` : this.seatButtons(isBusy, attempt)}
+        ${
+          this.areaRefusal
+            ? html`<p class="barred" role="status">${this.areaRefusal}</p>`
+            : this.seatButtons(isBusy, attempt)
+        }
       </section>`;
   }
 
