@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The result of a dry run of a command against the current state.
@@ -40,11 +41,21 @@ public record DryRun(LibraryCommand command, Optional<Failure> refusal, Optional
     }
 
     public static DryRun of(LibraryRules rules, LibraryState state, Actor actor, Instant now, LibraryCommand command) {
+        return of(state, command, () -> rules.decide(state, actor, now, command));
+    }
+
+    /** Like {@link #of}, but assumes that the user accepts the terms of use when the real request asks for that. */
+    public static DryRun assumingTerms(
+            LibraryRules rules, LibraryState state, Actor actor, Instant now, LibraryCommand command) {
+        return of(state, command, () -> rules.decideAssumingTerms(state, actor, now, command));
+    }
+
+    private static DryRun of(LibraryState state, LibraryCommand command, Supplier<Decision> decide) {
         Optional<Failure> levelRefusal = Failure.UpgradeUnderWay.check(state.level(), command.requiredLevel());
         if (levelRefusal.isPresent()) {
             return new DryRun(command, levelRefusal, Optional.empty());
         }
-        Decision decision = rules.decide(state, actor, now, command);
+        Decision decision = decide.get();
         Optional<Failure> refusal = decision.outcome() instanceof Outcome.Rejected rejection
                 ? Optional.of(new Failure.Rejected(rejection))
                 : Optional.empty();

@@ -60,6 +60,6 @@ record Trials(Reader reader, LibraryRules rules, Actor actor, Instant now) {
     }
 
     DryRun tryOut(LibraryState state, LibraryCommand command) {
-        return DryRun.of(rules, state, actor, now, command);
+        return DryRun.assumingTerms(rules, state, actor, now, command);
     }
 }
