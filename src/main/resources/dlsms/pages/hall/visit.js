@@ -132,12 +132,13 @@ export class KioskVisit {
   }
 
   /**
-   * Selects an area, and asks whether the user can take a desk there at all. Without an answer, its seats are offered.
+   * Selects an area, and asks whether the user can take a seat there at all. Without an answer, its seats are offered.
    * @param {string} area @param {Seat[]} seats
    */
   async chooseArea(area, seats = this.availableSeats) {
-    const desk = seats.find((seat) => seat.area === area && !isRoom(seat));
-    const { refusal } = (desk && (await this.ask(`/v1/seats/${desk.id}/walkInEnds`).catch(() => {}))) ?? {};
+    const areaSeats = seats.filter((seat) => seat.area === area);
+    const sample = areaSeats.find((seat) => !isRoom(seat)) ?? areaSeats[0];
+    const { refusal } = (sample && (await this.ask(`/v1/seats/${sample.id}/walkInEnds`).catch(() => {}))) ?? {};
     this.area = area;
     this.areaRefusal = quotaRefusals.test(refusal?.reason)
       ? say('kiosk-quota-used')

@@ -158,7 +158,8 @@ export function nearestSeat(seat, wish) {
   const best = found && (firstFree(found.seats, wish) ?? (route.desk ? found.shorter : undefined));
   const other = best && seatOf(best);
   if (!best || !other) {
-    return found && route.desk && !found.seats.length && !best ? html`<p>${say('desk.none')}</p>` : nothing;
+    const isNone = found && route.desk && !found.seats.length && !best;
+    return isNone ? html`<p>${say('desk.none', seatTextValues(seat.id))}</p>` : nothing;
   }
   const values = nameValues(best);
   const text = route.desk ? untilText(best, wish) : say(best.beside ? 'out.beside' : 'out.nearest', values);
