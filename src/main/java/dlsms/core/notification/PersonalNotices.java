@@ -15,7 +15,6 @@ import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.SeatId;
-import dlsms.core.model.value.UserId;
 import dlsms.core.storage.Outbox;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
@@ -44,12 +43,7 @@ public final class PersonalNotices {
      * @param through the last entry's index
      * @param missed the number of requested entries that are no longer in the outbox
      */
-    public record Batch(
-            List<PersonalNotice> notices,
-            List<RuleChange> ruleChanges,
-            List<UserId> erasedUsers,
-            long through,
-            long missed) {}
+    public record Batch(List<PersonalNotice> notices, List<RuleChange> ruleChanges, long through, long missed) {}
 
     /** Returns the notices for the next batch of entries after {@code index}. Skips entries no longer in the outbox. */
     public Batch after(long index) {
@@ -69,13 +63,15 @@ public final class PersonalNotices {
             notices.addAll(noticesOf.apply(entry));
             RuleChange.of(entry).ifPresent(ruleChanges::add);
         }
-        List<UserId> erasedUsers = batch.entries().stream()
-                .flatMap(entry -> entry.events().stream())
-                .flatMap(event -> event.recordChange().stream())
-                .filter(changed -> changed.cause() == Cause.USER_ERASED)
-                .map(changed -> new UserId(changed.record().number()))
+        return new Batch(notices, ruleChanges, batch.through(), batch.after() - index);
+    }
+
+    /** Reads the pages' notices of one entry. There are none if it is no longer in the outbox. */
+    public List<PersonalNotice> at(long index) {
+        return outbox.after(index - 1, 1, BATCH_BYTES_MAX).entries().stream()
+                .filter(entry -> entry.position().index() == index)
+                .flatMap(entry -> forPages(entry).stream())
                 .toList();
-        return new Batch(notices, ruleChanges, erasedUsers, batch.through(), batch.after() - index);
     }
 
     /** Returns the notices of one log entry that the pages show. */

@@ -21,16 +21,11 @@ import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * Lists users' recent notices. The newest log entries are read on demand, and their notices are cached. All nodes
@@ -50,16 +45,11 @@ public final class NoticeList {
     private final Gateway gateway;
     private final PersonalNotices notices;
 
-    // Guarded by this.
-    private final Deque<PersonalNotice> cache = new ArrayDeque<>();
-
-    // The cached notices of each user, newest first. The cache covers the log up to lastCachedIndex. Changing the map
-    // requires the lock, but reading it does not.
-    private final Map<UserId, Deque<PersonalNotice>> noticesByUser = new ConcurrentHashMap<>();
+    // Guarded by this. It covers the log up to lastCachedIndex, without what the erasures up to lastScrubbedErasure
+    // have removed.
+    private final NoticeCache cache = new NoticeCache();
     private volatile long lastCachedIndex;
-
-    // The log entries whose reason an erasure has removed since their notices were cached.
-    private final Set<Long> entriesWithErasedReason = ConcurrentHashMap.newKeySet();
+    private volatile long lastScrubbedErasure;
     private final AtomicBoolean isLoading = new AtomicBoolean();
 
     // Concurrent callers of tryLoad share one read, so that they don't queue behind the background load.
@@ -113,11 +103,16 @@ public final class NoticeList {
      * read in the background, which can take seconds after a start or an import.
      */
     public boolean tryLoad(Reader reader) {
-        boolean isCached = lastCachedIndex >= reader.appliedIndex();
+        boolean isCached = isCached(reader);
         if (isCached || isLoading.get()) {
             return isCached;
         }
         return Blocking.await(sharedBatch());
+    }
+
+    private boolean isCached(Reader reader) {
+        return lastCachedIndex >= reader.appliedIndex()
+                && lastScrubbedErasure == gateway.machine().history().scrubbedErasureIndex();
     }
 
     private CompletableFuture<Boolean> sharedBatch() {
@@ -146,7 +141,7 @@ public final class NoticeList {
     }
 
     private List<PersonalNotice> load(Reader reader) {
-        if (lastCachedIndex >= reader.appliedIndex() && !reader.receivesStaffNotices()) {
+        if (isCached(reader) && !reader.receivesStaffNotices()) {
             return cachedNoticesOf(reader);
         }
         synchronized (loadLock) {
@@ -232,7 +227,7 @@ public final class NoticeList {
         Instant recordingStart = BranchHistory.recordingStart(
                 gateway.machine().level().has(Behaviour.RECORDED_AVAILABILITY),
                 gateway.machine().history().availabilityChanges(AvailabilityChange.LIBRARY));
-        return cache.stream()
+        return cache.newestFirst()
                 .filter(notice -> notice.kind() == PersonalNotice.Kind.SEAT_FREE && period.contains(notice.time()))
                 .filter(notice -> notice.time().isBefore(recordingStart))
                 .flatMap(notice -> waitingTime(notice).stream())
@@ -246,12 +241,9 @@ public final class NoticeList {
                                 Duration.between(since, notice.time()).toMinutes())));
     }
 
-    /** Evicts the cached notices that are older than {@code keep_names_days}. */
+    /** Evicts the cached notices that are older than {@code keep_names_days}, or exceed the limit. */
     public synchronized void evictExpired() {
-        Instant before = gateway.machine().history().nameRetention().droppedBefore();
-        while (!cache.isEmpty() && cache.getFirst().time().isBefore(before)) {
-            evictOldest();
-        }
+        cache.evict(gateway.machine().history().nameRetention().droppedBefore(), CACHED_NOTICES_MAX);
     }
 
     private void readUpTo(long applied) {
@@ -263,15 +255,16 @@ public final class NoticeList {
 
     /** Returns true if nothing remains to be read up to the index {@code applied}. */
     private synchronized boolean readBatch(long applied) {
+        long scrubbedErasure = gateway.machine().history().scrubbedErasureIndex();
+        if (scrubbedErasure != lastScrubbedErasure) {
+            cache.refreshReasons(notices::at);
+            lastScrubbedErasure = scrubbedErasure;
+        }
         long from = Math.max(lastCachedIndex, applied - SEARCHED_ENTRIES_MAX);
         long through = from;
         if (from < applied) {
             PersonalNotices.Batch batch = notices.after(from);
-            batch.notices().forEach(this::addToCache);
-            batch.erasedUsers().forEach(this::eraseReasons);
-            while (cache.size() > CACHED_NOTICES_MAX) {
-                evictOldest();
-            }
+            batch.notices().forEach(cache::add);
             through = Math.max(from, batch.through());
         }
         evictExpired();
@@ -279,47 +272,18 @@ public final class NoticeList {
         return through >= applied || through == from;
     }
 
-    private void addToCache(PersonalNotice notice) {
-        cache.addLast(notice);
-        noticesByUser
-                .computeIfAbsent(notice.user(), any -> new ConcurrentLinkedDeque<>())
-                .addFirst(notice);
-    }
-
-    /** All notices of an entry share its reason, which may identify the erased person. */
-    private void eraseReasons(UserId erased) {
-        noticesByUser.getOrDefault(erased, new ArrayDeque<>()).stream()
-                .filter(notice -> !notice.reason().isEmpty())
-                .forEach(notice -> entriesWithErasedReason.add(notice.id().index()));
-    }
-
-    private void evictOldest() {
-        PersonalNotice oldest = cache.removeFirst();
-        if (cache.isEmpty() || cache.getFirst().id().index() != oldest.id().index()) {
-            entriesWithErasedReason.remove(oldest.id().index());
-        }
-        UserId user = oldest.user();
-        Deque<PersonalNotice> userNotices = noticesByUser.get(user);
-        userNotices.removeLast();
-        if (userNotices.isEmpty()) {
-            noticesByUser.remove(user);
-        }
-    }
-
     private synchronized List<PersonalNotice> loadNewestFirst(Reader reader) {
         readUpTo(reader.appliedIndex());
-        return reader.receivesStaffNotices() ? filterForReader(cache.reversed(), reader) : cachedNoticesOf(reader);
+        return reader.receivesStaffNotices() ? filterForReader(cache.newestFirst(), reader) : cachedNoticesOf(reader);
     }
 
     private List<PersonalNotice> cachedNoticesOf(Reader reader) {
-        Deque<PersonalNotice> userNotices = noticesByUser.get(reader.user().id());
-        return userNotices == null ? List.of() : filterForReader(userNotices, reader);
+        return filterForReader(cache.newestFirst(reader.user().id()), reader);
     }
 
-    private List<PersonalNotice> filterForReader(Deque<PersonalNotice> candidates, Reader reader) {
-        return candidates.stream()
+    private List<PersonalNotice> filterForReader(Stream<PersonalNotice> candidates, Reader reader) {
+        return candidates
                 .filter(notice -> reader.receives(notice) && !hasRemovedHost(notice))
-                .map(notice -> entriesWithErasedReason.contains(notice.id().index()) ? notice.withReason("") : notice)
                 .toList();
     }
 }

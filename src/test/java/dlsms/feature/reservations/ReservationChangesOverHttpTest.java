@@ -3,6 +3,7 @@ package dlsms.feature.reservations;
 import static dlsms.http.WebNode.json;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -141,9 +142,31 @@ class ReservationChangesOverHttpTest extends SingleNodeTestBase {
 
         staff.ok("POST /v1/users/" + eve.id() + ":erase", "{}");
 
-        assertThat(olaf.get("/v1/users/me/notices").toString())
+        await().untilAsserted(() -> assertThat(olaf.get("/v1/users/me/notices").toString())
                 .contains("CANCELLED")
-                .doesNotContain("Eve");
+                .doesNotContain("Eve"));
+    }
+
+    @Test
+    void erasureOfAGuestRemovesTheReasonFromTheLogAndTheHostsNotices() {
+        JsonCalls olaf = JsonCalls.student(node, "Olaf");
+        staff.ok("PATCH /v1/seats/4", "{'group_room':true,'people':4}");
+        String room = "{'user':'%d','seat_id':4,'start_time':'%s','end_time':'%s','guests':[%s],'reason':'For Eve'}";
+        String guest = staff.get("/v1/users/" + eve.id()).get("student_id").toString();
+        staff.ok("POST /v1/reservations", room.formatted(olaf.id(), hour(9), hour(10), guest));
+        staff.ok(
+                CHANGE,
+                "{'reason':'Works','changes':[{'reservation_id':%d,'cancel':true}]}"
+                        .formatted(reserve(olaf, 3, 12, 13)));
+        assertThat(olaf.get("/v1/users/me/notices").toString()).contains("For Eve", "Works");
+        assertThat(staff.get("/v1/node/log").toString()).contains("For Eve");
+
+        staff.ok("POST /v1/users/" + eve.id() + ":erase", "{}");
+
+        await().untilAsserted(() -> assertThat(olaf.get("/v1/users/me/notices").toString())
+                .contains("Works")
+                .doesNotContain("For Eve"));
+        assertThat(staff.get("/v1/node/log").toString()).contains("Works").doesNotContain("For Eve");
     }
 
     @Test
@@ -193,6 +216,7 @@ class ReservationChangesOverHttpTest extends SingleNodeTestBase {
         int missed = reserve(eve, 3, 9, 10);
         node.testNode.clock.advance(Duration.between(node.testNode.clock.now(), hour(11)));
         node.testNode.gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), new LibraryCommand.Tick());
+        staff = JsonCalls.staff(node); // a token lasts a day
         assertThat(text(staff.get("/v1/reservations/" + missed), "status")).isEqualTo("NO_SHOW");
         String changes = "'changes':[{'reservation_id':%d,'withdraw_no_show':true}]".formatted(missed);
 
