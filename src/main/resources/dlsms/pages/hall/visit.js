@@ -24,8 +24,6 @@ const durationHours = [1, 2, 3];
 /** Ends are rounded to the quarter hour. If a stay would be shorter by this much or more, the user is asked first. */
 const roundingMillis = 15 * 60_000;
 
-/** The refusals that the user would get at every seat of an area, and can't resolve at the kiosk. */
-const areaRefusals = /^(BLOCKED|PAUSED(_HERE)?|ONLY_FOR_GROUPS|NOT_FOR_GROUP|RESERVATION_NEEDED|\w+_HAS_ENOUGH)$/;
 const quotaRefusals = /^(DAY|WEEK|MONTH|TERM)_TOO_LONG$/;
 
 /** Maps each kiosk action to its API method. */
@@ -45,7 +43,12 @@ export class KioskVisit {
     /** @type {Seat[]} */
     this.availableSeats = [];
     this.area = '';
-    /** Why the user can't take any seat in the area, or an empty string. */
+    /**
+     * The free seats of the area that the user can take.
+     * @type {Seat[]}
+     */
+    this.possibleSeats = [];
+    /** If there are none, the reason. */
     this.areaRefusal = '';
     /**
      * The area names by id.
@@ -131,21 +134,31 @@ export class KioskVisit {
     return this;
   }
 
-  /**
-   * Selects an area, and asks whether the user can take a seat there at all. Without an answer, its seats are offered.
-   * @param {string} area @param {Seat[]} seats
-   */
+  /** Selects an area, and asks which of its seats the user can take. @param {string} area @param {Seat[]} seats */
   async chooseArea(area, seats = this.availableSeats) {
     const areaSeats = seats.filter((seat) => seat.area === area);
-    const sample = areaSeats.find((seat) => !isRoom(seat)) ?? areaSeats[0];
-    const { refusal } = (sample && (await this.ask(`/v1/seats/${sample.id}/walkInEnds`).catch(() => {}))) ?? {};
+    const sizes = [...new Set(areaSeats.map((seat) => seat.people))].sort((one, other) => one - other);
+    const answers = await Promise.all(
+      sizes.map((size) => this.findPossible(areaSeats.filter((seat) => seat.people === size))),
+    );
+    const refusal = answers[0]?.refusal;
     this.area = area;
+    this.possibleSeats = areaSeats.filter((seat) => answers.some((each) => each.seats.includes(seat)));
     this.areaRefusal = quotaRefusals.test(refusal?.reason)
       ? say('kiosk-quota-used')
-      : areaRefusals.test(refusal?.reason)
-        ? refusalText({ ...refusal, detail: refusal.text })
-        : '';
+      : refusal && refusalText({ ...refusal, detail: refusal.text });
     return this;
+  }
+
+  /**
+   * Seats of one area and size have the same rules. So the seat that is free for longest gives the earliest possible
+   * end, until which the others must be free. Without an answer, all are offered.
+   * @param {Seat[]} seats
+   */
+  async findPossible(seats) {
+    const longest = seats.reduce((one, other) => (freeUntil(other) > freeUntil(one) ? other : one));
+    const { end_times: ends, refusal } = await this.ask(`/v1/seats/${longest.id}/walkInEnds`).catch(() => ({}));
+    return { seats: seats.filter((seat) => !ends || (ends.length && freeUntil(seat) >= +parseTime(ends[0]))), refusal };
   }
 
   async isBranchClosed() {
@@ -244,9 +257,9 @@ export class KioskVisit {
             ${this.areaNames.get(area)}</button>`,
         )}</p>
         ${
-          this.areaRefusal
-            ? html`<p class="barred" role="status">${this.areaRefusal}</p>`
-            : this.seatButtons(isBusy, attempt)
+          this.possibleSeats.length
+            ? this.seatButtons(isBusy, attempt)
+            : html`<p class="barred" role="status">${this.areaRefusal}</p>`
         }
       </section>`;
   }
@@ -264,14 +277,12 @@ export class KioskVisit {
               })}>
             ${say('kiosk-hours', { hours })}</button>`,
         )}</p>
-        <ul class="free-seats">${this.availableSeats
-          .filter((seat) => seat.area === this.area)
-          .map(
-            (seat) => html`
+        <ul class="free-seats">${this.possibleSeats.map(
+          (seat) => html`
           <li class=${displayWidth(seatLabel(seat)) > 8 ? 'long' : ''}><button data-seat=${seat.id} ?disabled=${isBusy}
             @click=${() => attempt(() => this.withProof((code) => this.sitDown(seat, code)))}>
             ${seat.label || seat.id}</button></li>`,
-          )}</ul>`;
+        )}</ul>`;
   }
 
   /** @param {{seat: Seat, end: number}} stay @param {boolean} isBusy @param {Attempt} attempt */
@@ -373,6 +384,9 @@ export class KioskVisit {
     }
   }
 }
+
+/** @param {Seat} seat */
+const freeUntil = ({ available_until: until }) => (until ? +parseTime(until) : Infinity);
 
 /** @param {{reservation: Reservation}} mine */
 const isCheckedIn = ({ reservation }) => reservation.status === 'CHECKED_IN';

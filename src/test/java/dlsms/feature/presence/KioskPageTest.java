@@ -173,6 +173,28 @@ class KioskPageTest {
     }
 
     @Test
+    void seatThatIsFreeForLessThanTheMinimumIsNotOfferedAndHidesNoRefusal() {
+        alice.travelTo(Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(24 + 9)));
+        staff = JsonCalls.staff(node);
+        staff.ok("POST /v1/bookingRules:set", "{'minutes_min':60}");
+        signIn(PAGE);
+        browser.find(".free-seats button");
+        List<String> offered = browser.texts(".free-seats button");
+        Instant soon = node.testNode.clock.now().plus(Duration.ofMinutes(30));
+        alice.othersTake(Integer.parseInt(offered.getFirst()), soon, Duration.ofHours(2));
+
+        browser.press(".done");
+        signIn(PAGE);
+
+        browser.find(".free-seats button");
+        assertThat(browser.texts(".free-seats button")).isEqualTo(offered.subList(1, offered.size()));
+        staff.ok("POST /v1/bookingRules:set", "{'groups_only':'doctoral'}");
+        browser.press(".chip[aria-pressed=true]");
+        browser.await(".barred", "doctoral");
+        assertThat(browser.texts(".free-seats")).isEmpty();
+    }
+
+    @Test
     void closedLibraryIsNotCalledFull() {
         LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
         alice.staff(
