@@ -17,9 +17,11 @@ public record PartyRequest(int people, List<Guest> guests, String roomAnswer) {
 
     public PartyRequest {
         guests = List.copyOf(guests);
-        people = Math.max(
-                people,
-                1 + (int) guests.stream().filter(each -> !each.hasDeclined()).count());
+        int present = 1;
+        for (Guest guest : guests) {
+            present += guest.hasDeclined() ? 0 : 1;
+        }
+        people = Math.max(people, present);
     }
 
     public PartyRequest(int people, List<Guest> guests) {

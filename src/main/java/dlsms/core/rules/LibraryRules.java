@@ -180,6 +180,15 @@ public final class LibraryRules {
      * @param now the time of the log entry, which decreases only through {@code LibraryEvent.TimeSetBack}
      */
     public Decision decide(LibraryState state, Actor actor, Instant now, LibraryCommand command) {
+        return decide(state, actor, now, command, true);
+    }
+
+    /** Decides a user's command as if they had accepted the terms of use. For suggestions only. */
+    public Decision decideAssumingTerms(LibraryState state, Actor actor, Instant now, LibraryCommand command) {
+        return decide(state, actor, now, command, false);
+    }
+
+    private Decision decide(LibraryState state, Actor actor, Instant now, LibraryCommand command, boolean checksTerms) {
         var context = new RuleContext(state, withRights(state, actor, now, command), now);
         boolean lacksPermission =
                 command instanceof LibraryCommand.StaffOnly && !context.actor().isStaff()
@@ -188,26 +197,12 @@ public final class LibraryRules {
         if (lacksPermission) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        return withConsequences(
-                context,
-                command,
-                Eligibility.checkTermsAccepted(context, command)
-                        .map(Decision::of)
-                        .orElseGet(() -> decide(contextForReservation(context, command), command)));
-    }
-
-    /** Decides a user's command as if they had accepted the terms of use. For suggestions only. */
-    public Decision decideAssumingTerms(LibraryState state, Actor actor, Instant now, LibraryCommand command) {
-        Decision decision = decide(state, actor, now, command);
-        if (!decision.outcome().equals(Refusal.TERMS_NOT_ACCEPTED.rejected())) {
-            return decision;
-        }
-        var context = new RuleContext(state, withRights(state, actor, now, command), now);
-        return withConsequences(context, command, decide(contextForReservation(context, command), command));
-    }
-
-    private static Decision withConsequences(RuleContext context, LibraryCommand command, Decision own) {
-        Decision decision = SeatProblemRules.withReportsEnded(context, command, own);
+        Optional<Outcome.Rejected> termsRefusal =
+                checksTerms ? Eligibility.checkTermsAccepted(context, command) : Optional.empty();
+        Decision decision = termsRefusal
+                .map(Decision::of)
+                .orElseGet(() -> decide(contextForReservation(context, command), command));
+        decision = SeatProblemRules.withReportsEnded(context, command, decision);
         if (!(command instanceof ChangeReservations)) { // a list counts after each change, so that the next sees it
             decision = QuotaChargeRules.withCharges(context, PeriodQuotaRules.withUsageCounted(context, decision));
         }

@@ -122,6 +122,6 @@ record AlternativeTimes(Slot wanted, Calendar calendar, List<StartChoices> days)
 
     private List<Instant> endsByClosingTime(EndChoices choices) {
         Instant closing = calendar.openUntil(choices.after(), choices.after().plus(DAY));
-        return choices.coarse().stream().filter(end -> !end.isAfter(closing)).toList();
+        return choices.regular().stream().filter(end -> !end.isAfter(closing)).toList();
     }
 }

@@ -227,7 +227,8 @@ final class Alternatives {
                 .collect(Collectors.groupingBy(each -> each.firstSeat().area()));
         return Blocking.compute(() -> others.stream()
                 .filter(area -> accepted.containsKey(area.name()))
-                .map(area -> new Area(area.name(), area.seats().countLike(accepted.get(area.name()), wanted.period())))
+                .map(area -> new Area(
+                        area.name(), area.seats().countFreeOfSameKind(accepted.get(area.name()), wanted.period())))
                 .sorted(Comparator.comparingInt(Area::freeCount).reversed())
                 .toList());
     }

@@ -51,7 +51,7 @@ final class FreeSeats {
     }
 
     /**
-     * What is sought in each area.
+     * The conditions that a seat must meet, in any area.
      *
      * @param range the period outside which no seat counts as free
      */
@@ -156,7 +156,7 @@ final class FreeSeats {
     }
 
     /** Counts the seats that are free for a period and of the same kind as a seat of an accepted candidate. */
-    int countLike(List<Alternative> accepted, Slot period) {
+    int countFreeOfSameKind(List<Alternative> accepted, Slot period) {
         List<SeatId> ids = accepted.stream()
                 .flatMap(each -> each.parts().stream())
                 .map(part -> part.seat().id())

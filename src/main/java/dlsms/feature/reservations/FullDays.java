@@ -2,7 +2,6 @@ package dlsms.feature.reservations;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.Refusal;
-import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
@@ -11,7 +10,6 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
-import dlsms.core.model.state.Turnover;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -24,7 +22,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Finds the days on which the rules allow the caller some stay in an area, but no suitable seat is free for any. A
@@ -128,7 +125,7 @@ final class FullDays {
         Slot span = stays.stream().reduce(Slot::union).orElseThrow();
         int[] freeCounts = new int[stays.size()];
         for (SeatSchedule seat : seats) {
-            for (Slot free : freeParts(seat, span)) {
+            for (Slot free : seat.freePeriodsFor(user, span, trials.now(), _ -> false)) {
                 int found = Collections.binarySearch(stays, free, BY_START);
                 for (int at = found < 0 ? -found - 1 : found;
                         at < stays.size() && free.contains(stays.get(at).start());
@@ -140,17 +137,5 @@ final class FullDays {
             }
         }
         return false;
-    }
-
-    private List<Slot> freeParts(SeatSchedule seat, Slot span) {
-        return seat.seat().maintenance()
-                ? List.of()
-                : span.withoutAll(Stream.of(
-                                seat.reservationsDuring(span).stream().map(Reservation::slot),
-                                seat.seat().details().unavailablePeriods(),
-                                seat.heldPeriods().stream(),
-                                seat.turnoversExcluding(user, span).stream().map(Turnover::slot))
-                        .flatMap(periods -> periods)
-                        .toList());
     }
 }

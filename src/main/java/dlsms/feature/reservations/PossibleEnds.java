@@ -125,14 +125,14 @@ final class PossibleEnds {
         });
     }
 
-    /** Tries the coarse ends, and then the minutes after the last one that isn't too late. */
+    /** Tries the regular ends, and then the minutes after the last one that isn't too late. */
     private Ends possibleEnds(
             EndChoices choices, int seatCount, Function<Instant, Stream<LibraryCommand>> commandsFor) {
         int perRead = Math.max(1, DECISIONS_PER_READ / seatCount);
         BiFunction<LibraryState, Instant, Optional<Attempt>> attempt =
                 (state, end) -> Optional.of(new Attempt(end, firstRefusal(state, commandsFor.apply(end))));
-        List<Instant> coarse = choices.coarse();
-        List<Attempt> attempts = trials.inReads(coarse, perRead, attempt)
+        List<Instant> regular = choices.regular();
+        List<Attempt> attempts = trials.inReads(regular, perRead, attempt)
                 .takeWhile(each -> !each.isRefusedFor(FINAL_REFUSALS))
                 .toList();
         Instant latest = attempts.reversed().stream()
@@ -140,7 +140,7 @@ final class PossibleEnds {
                 .map(Attempt::end)
                 .findFirst()
                 .orElse(choices.after());
-        Optional<Instant> next = coarse.stream().filter(latest::isBefore).findFirst();
+        Optional<Instant> next = regular.stream().filter(latest::isBefore).findFirst();
         Optional<Attempt> lastMinute =
                 next.flatMap(refused -> trials.inReads(choices.between(latest, refused), perRead, attempt)
                         .filter(Attempt::isAccepted)

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The request for which alternatives are sought.
+ * The request that needs alternatives.
  *
  * @param criteria its first preference has the area and the features. A second one names the wanted seat, if any
  * @param together the number of adjacent seats

@@ -23,7 +23,7 @@ public record EndChoices(BookingRules rules, Calendar calendar, Instant start, I
     private static final Duration RANGE = Duration.ofHours(24);
 
     /** Returns the ends of fixed slots, or else length steps or quarter hours, in order. */
-    public List<Instant> coarse() {
+    public List<Instant> regular() {
         Instant last = after.plus(RANGE);
         if (rules.textValue(BookingRule.SLOTS).orElse(null) instanceof String slots) {
             return SlotRules.fixedSlots(slots, calendar, after).stream()
@@ -53,7 +53,7 @@ public record EndChoices(BookingRules rules, Calendar calendar, Instant start, I
         return new Slot(start, after).truncatedToMinutes().length().toMinutes() % step();
     }
 
-    /** Returns the minutes between two coarse ends, latest first, because a limit can be reached at any minute. */
+    /** Returns the minutes between two regular ends, latest first, because a limit can be reached at any minute. */
     public List<Instant> between(Instant earlier, Instant later) {
         if (rules.textValue(BookingRule.SLOTS).isPresent()) {
             return List.of();

@@ -57,7 +57,7 @@ export function calendar({ date, choose, close }, timeSelects) {
       ? readDays({ subject: [lastDate, place.branch, place.area].join(), version: place.rules })
       : undefined;
   const seats = [...(place.live?.seats.values() ?? [])].filter((seat) => seat.area === place.area);
-  const full = fullDates(lastDate, seats);
+  const full = fullDates(lastDate);
   const days = daysOf(month, Number(lastDate.slice(8)), !read).map((day) =>
     day.kind === 'RESERVABLE' && full.includes(day.date) ? { ...day, kind: 'FULL', text: datesText('full-day') } : day,
   );

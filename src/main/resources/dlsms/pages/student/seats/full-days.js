@@ -4,19 +4,16 @@ import { ask } from '../../shared/api/api.js';
 import { isoDate, libraryNow, parseTime } from '../../shared/base/times.js';
 import { releaseOfDay } from '../../shared/domain/booking-times.js';
 import { daysAfter } from '../../shared/domain/slots.js';
+import { suggestionPath } from '../state/ask-alternatives.js';
 import * as mine from '../state/mine.js';
-import { branchPath } from '../state/overview.js';
 import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
 import { openingDay } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
-import { requestedRoomSize } from './rooms.js';
+import { filterFields } from './filter-fields.js';
 
 /** This close to the release of a day everybody has the calendar open, and the marks would be outdated at once. */
 const rushMillis = 15 * 60_000;
-
-/** Counts how often the calendar has been opened, so that it never shows the marks of an earlier time. */
-let openCount = 0;
 
 const readFullDays = createReader(async (subject) => {
   // The calendar works without marks, as it must while a node of the previous release answers.
@@ -34,22 +31,18 @@ function isRush() {
 /**
  * Returns the days of a month on which no seat of the area that matches the filters is free, as far as is known.
  * @param {string} lastDate of the month
- * @param {import('../state/types.js').Seat[]} seats of the area
  */
-export function fullDates(lastDate, seats) {
-  openCount += document.querySelector('.month') ? 0 : 1;
+export function fullDates(lastDate) {
   if (isRush() || mine.cachedAt) {
     return [];
   }
-  const query = new URLSearchParams([
-    ['area', place.area],
-    ['from_date', `${lastDate.slice(0, 8)}01`],
-    ['day_count', String(Number(lastDate.slice(8)))],
-    ['people', String(requestedRoomSize(seats))],
-    ['together', String(selection.together)],
-    ...[...selection.features].filter((each) => each !== 'favourite').map((each) => ['features', each]),
-  ]);
-  const read = readFullDays({ subject: `${branchPath(place.branch)}/fullDays?${query} ${openCount}` });
+  const path = suggestionPath(place.branch, 'fullDays', {
+    area: place.area,
+    from_date: `${lastDate.slice(0, 8)}01`,
+    day_count: Number(lastDate.slice(8)),
+    ...filterFields(),
+  });
+  const read = readFullDays({ subject: `${path} ${selection.calendarOpenCount}` });
   // A reservation that is being changed frees its own seat.
   const changing = selection.changing; // destructuring would add the whole module object to the first view
   const ownDates = changing ? [changing.start_time, changing.end_time].map((each) => openingDay(parseTime(each))) : [];

@@ -9,7 +9,7 @@ import { whenLoaded } from '../../shared/ui/view-state.js';
 import { reserveAll } from '../actions/actions.js';
 import { moveOffer, resolveOverlap } from '../reservations/own-seat.js';
 import { asksForPeople } from '../reservations/party.js';
-import { alternativesPath } from '../state/ask-alternatives.js';
+import { suggestionPath } from '../state/ask-alternatives.js';
 import { rulesAt, watchArea } from '../state/load.js';
 import * as mine from '../state/mine.js';
 import { areaName, seatName, seatTextValues } from '../state/names.js';
@@ -21,8 +21,7 @@ import { rulesAtRequestedStart, startAction } from '../state/requested-period.js
 import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
 import { favourites } from './choice.js';
-import { requestedRoomSize } from './rooms.js';
-import { requestedSeatCount } from './together.js';
+import { filterFields } from './filter-fields.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../state/types.js').Schemas['Alternative']} Alternative */
@@ -42,7 +41,7 @@ const readPath = createReader((subject) => ask(subject.split(' ')[0]));
  */
 function read(wish, { seat, old = selection.isMoving ? selection.changing : undefined } = {}) {
   const moved = old ?? selection.changing;
-  const path = alternativesPath(seat?.branch ?? place.branch, {
+  const path = suggestionPath(seat?.branch ?? place.branch, 'alternatives', {
     area: place.area,
     seat_id: seat?.id,
     moved_reservation_id: moved?.id,
@@ -76,16 +75,12 @@ function planSummary({ seats: nearest, shorter, later, two_seats: twoSeats }, wi
 }
 
 /** @param {boolean} isMove */
-function filters(isMove) {
-  const seats = [...(place.live?.seats.values() ?? [])].filter((seat) => seat.area === place.area);
-  return {
-    features: [...selection.features].filter((each) => each !== 'favourite'),
-    // No seat has the number 0, so without favourites nothing matches.
-    only_seat_ids: selection.features.has('favourite') && [0, ...favourites()].slice(0, favouritesMax),
-    people: requestedRoomSize(seats),
-    together: isMove ? 1 : requestedSeatCount(seats),
-  };
-}
+const filters = (isMove) => ({
+  ...filterFields(),
+  ...(isMove ? { together: 1 } : {}),
+  // No seat has the number 0, so without favourites nothing matches.
+  only_seat_ids: selection.features.has('favourite') && [0, ...favourites()].slice(0, favouritesMax),
+});
 
 /** @param {Alternative} alternative */
 const partsOf = ({ reservations }) =>

@@ -8,17 +8,18 @@ import { branchPath } from './overview.js';
 
 /**
  * @param {string} branch
+ * @param {'alternatives' | 'fullDays'} method
  * @param {Record<string, unknown>} query the request's fields. A start that has passed is left out, so that the path
  *     doesn't change with the clock
  */
-export function alternativesPath(branch, query) {
+export function suggestionPath(branch, method, query) {
   const fields = Object.entries(query)
     .filter(([name, value]) => value && (name !== 'start_time' || value > libraryNow()))
     .flatMap(([name, value]) =>
       [value].flat().map((each) => [name, each instanceof Date ? each.toISOString() : String(each)]),
     );
-  return `${branchPath(branch)}/alternatives?${new URLSearchParams(fields)}`;
+  return `${branchPath(branch)}/${method}?${new URLSearchParams(fields)}`;
 }
 
 /** @param {string} branch @param {Record<string, unknown>} query @returns {Promise<Alternatives>} */
-export const askAlternatives = (branch, query) => ask(alternativesPath(branch, query));
+export const askAlternatives = (branch, query) => ask(suggestionPath(branch, 'alternatives', query));

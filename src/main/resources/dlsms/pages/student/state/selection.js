@@ -39,6 +39,8 @@ export let isMoving = false;
 export let isPickingTime = false;
 /** Whether the user has asked for the time picker's calendar. */
 export let isPickingDay = false;
+/** How often the calendar has been opened, so that it never shows the full days of an earlier time. */
+export let calendarOpenCount = 0;
 /**
  * The series whose sheet is open.
  * @type {Series | undefined}
@@ -107,6 +109,7 @@ export function openTimePicker() {
 
 /** @param {boolean} isOpen */
 export function showCalendar(isOpen) {
+  calendarOpenCount += +isOpen;
   isPickingDay = isOpen;
 }
 
