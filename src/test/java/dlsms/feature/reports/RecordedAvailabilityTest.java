@@ -161,6 +161,22 @@ class RecordedAvailabilityTest extends SingleNodeTestBase {
     }
 
     @Test
+    void importInAnotherZoneDoesNotMoveTheBranchsFirstDay() {
+        lane.waitUntil(lane.at(0, "09:00"));
+        lane.sitDown(1, seat, lane.at(0, "11:00"));
+        lane.waitUntil(lane.at(2, "00:00"));
+        lane.setHours("Pacific/Auckland", "08:00", "20:00");
+        lane.staff().ok("PATCH /v1/settings", "{'keep_names_days':1}");
+        lane.waitUntil(lane.at(5, "00:00"));
+        await().until(() -> lane.report(0).get("people").getAsInt() == 0);
+        JsonObject before = lane.report(0);
+
+        lane.importStay("Hall", "A1", day(-10), "08:00", "14:00");
+
+        assertThat(lane.report(0)).isEqualTo(before);
+    }
+
+    @Test
     void reservationThatIsMadeAfterMidnightDoesNotCountForYesterday() {
         lane.setHours("UTC", "00:00", "24:00");
         lane.waitUntil(lane.at(1, "00:05"));

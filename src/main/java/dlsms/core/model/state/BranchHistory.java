@@ -124,14 +124,12 @@ public final class BranchHistory {
         Timeline<Calendar> calendars = calendars(area);
         Instant start = addedAt.orElse(Instant.MIN);
         var zonesByEnd = new TreeMap<Instant, ZoneOffsets>();
-        // Before the branch existed, an imported day's zone also applies to the gap before that day.
+        // Before the branch existed, an imported day's zone also applies to the gap before that day. It must not
+        // apply to the gap after it, or it would move the start of the branch's first day.
         for (ImportedDay day : importedDaysAfter(0).headMap(start).values()) {
             zonesByEnd.put(
                     Collections.min(List.of(day.slot().end(), start)),
                     calendars.afterEntry(day.index()).zone());
-        }
-        if (!zonesByEnd.isEmpty()) {
-            zonesByEnd.put(start, zonesByEnd.lastEntry().getValue());
         }
         calendars.forEachIn(new Slot(start, Instant.MAX), (part, hours) -> zonesByEnd.put(part.end(), hours.zone()));
         return new LocalDays(zonesByEnd);
