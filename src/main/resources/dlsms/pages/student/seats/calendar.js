@@ -63,6 +63,7 @@ export function calendar({ date, choose, close }, timeSelects) {
   );
   const isReservable = days.every((day) => day.date !== date || day.kind === 'RESERVABLE');
   const values = { day: formatShortDay(noonOf(date)), context: textContext(seats.every(isRoom)) };
+  requestAnimationFrame(observePanel);
   return html`
     ${monthHeader(month, date)}
     ${monthGrid(days, date, select)}
@@ -79,6 +80,26 @@ export function calendar({ date, choose, close }, timeSelects) {
       <button class="main wide finish" @click=${close}>
         ${datesText(isReservable ? 'show-free' : 'show-day', values)}</button>
     </div>`;
+}
+
+/** @type {Element | null} */
+let observedPanel = null;
+
+/** The panel below the month covers its last rows in a low window, and its height depends on the chosen day. */
+function observePanel() {
+  const panel = document.querySelector('.chosen-day');
+  if (panel && panel !== observedPanel) {
+    observedPanel = panel;
+    new ResizeObserver(() => revealChosenDay(panel)).observe(panel);
+  }
+}
+
+/** @param {Element} panel */
+function revealChosenDay(panel) {
+  const day = document.querySelector('.month [aria-pressed=true]');
+  if (day && panel.isConnected && day.getBoundingClientRect().bottom > panel.getBoundingClientRect().top) {
+    day.scrollIntoView({ block: 'nearest' });
+  }
 }
 
 /**
