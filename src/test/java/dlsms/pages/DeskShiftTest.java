@@ -145,10 +145,11 @@ class DeskShiftTest {
     }
 
     @Test
-    void textOfAReportIsShownWithItsAuthorAndInHerData() {
+    void reportMarksItsSeatAndItsTextIsShownWithItsAuthorAndInHerData() {
         Instant now = node.testNode.clock.now();
         JsonElement seat = staff.ok("POST /v1/branches/Main Library/seats", "{'area':'Attic'}")
                 .get("id");
+        staff.ok("PATCH /v1/seats/" + seat, "{'position':{'x':3000,'y':2000}}");
         JsonCalls alma = JsonCalls.account(node, "Alma", "{'name':'Alma First'}");
         JsonCalls bruno = JsonCalls.account(node, "Bruno", "{'name':'Bruno Second'}");
         for (JsonCalls reporter : List.of(alma, bruno)) {
@@ -164,6 +165,20 @@ class DeskShiftTest {
                     .get("id");
             staff.ok("POST /v1/reservations/" + latest + ":end", "{}");
         }
+
+        signIn("MANAGER");
+        browser.await(".seat-name.reported", "Broken");
+        browser.ask("document.querySelector('.seat-name.reported').scrollIntoView({ block: 'center' })");
+        browser.picture(Path.of("target/pictures/reported-timeline.png"));
+        browser.run("location.hash = '#seats'");
+        browser.await(".area-card[aria-label=Attic] .area-note", "Reported");
+        browser.press(".area-card[aria-label=Attic] [aria-expanded]");
+        browser.await(".seat-chip.reported", "Broken");
+        assertThat(browser.barriers()).isEmpty();
+        browser.picture(Path.of("target/pictures/reported-list.png"));
+        browser.press(".area-card[aria-label=Attic] a.button");
+        browser.find(".item.seat.reported[aria-label*=Broken] .report-badge");
+        browser.picture(Path.of("target/pictures/reported-plan.png"));
 
         signIn("DESK");
         browser.await("li.report .author", "Written by Alma First");

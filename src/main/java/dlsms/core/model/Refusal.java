@@ -239,7 +239,9 @@ public enum Refusal {
     CANNOT_REPORT(Kind.PRECONDITION, "This seat can't be reported as empty"),
     /** The user has reached the daily limit on seat reports. Reports when the next one is allowed. */
     TOO_MANY_REPORTS(
-            Kind.PRECONDITION, "Nobody may report more than %s seats a day: please ask at the desk", "reports_max"),
+            Kind.PRECONDITION,
+            "Nobody may report more than %s seats a day, or have more open reports: please ask at the desk",
+            "reports_max"),
     /** Desk staff can close only a seat that has an open report. */
     NO_OPEN_REPORT(Kind.PRECONDITION, "This seat has no open report"),
     /** The seat was reported as empty within the last hour. Includes the earliest time for another report. */

@@ -55,7 +55,11 @@ final class Observations {
 
     private final Map<Scope, Map<LocalDate, RuleBook.EffectiveRules>> rulesByDay = new HashMap<>();
     private final Map<UserId, SortedMap<ReservationId, Reservation>> reservations = new TreeMap<>();
-    private final Map<SeatId, Slot> reportedSeats = new TreeMap<>();
+    private final Map<SeatId, Slot> occupiedSeats = new TreeMap<>();
+
+    /** For each broken seat, the reservation that reported it first. */
+    private final Map<SeatId, Reservation> brokenSeats = new TreeMap<>();
+
     private final Set<ReservationId> interruptedByLibrary = new TreeSet<>();
     private Instant now = Instant.EPOCH;
     private Instant settingsChangedAt = Instant.EPOCH;
@@ -92,13 +96,21 @@ final class Observations {
                 interruptedByLibrary.remove(reservation.stayId());
             }
             if (change.cause() == Cause.PROBLEM_REPORTED) {
-                reportedSeats.put(reservation.seat(), new Slot(now, endOfReport(reservation)));
+                recordReport(reservation);
             } else if (reservation.status() == Reservation.Status.CHECKED_IN && isManualCheckIn(step)) {
-                reportedSeats.remove(reservation.seat());
+                occupiedSeats.remove(reservation.seat());
+                if (step.command() instanceof LibraryCommand.Undo undo) {
+                    brokenSeats.computeIfPresent(
+                            reservation.seat(), (_, first) -> first.id().equals(undo.reservation()) ? null : first);
+                }
             }
         }
+        step.changes(Seat.class).stream()
+                .filter(change -> change.record().details().retired())
+                .forEach(change -> brokenSeats.remove(change.record().id()));
         if (step.command() instanceof LibraryCommand.EndSeatReport end) {
-            reportedSeats.remove(end.seat());
+            occupiedSeats.remove(end.seat());
+            brokenSeats.remove(end.seat());
         }
         if (step.changesSettings()) {
             settingsChangedAt = now;
@@ -117,11 +129,13 @@ final class Observations {
                 || step.command() instanceof PresenceCommand.Arrive;
     }
 
-    private Instant endOfReport(Reservation reservation) {
-        Calendar calendar = calendar(reservation.seat());
-        return reservation.details().problem().orElseThrow().kind() == SeatProblem.Kind.OCCUPIED
-                ? now.plus(Duration.ofHours(1))
-                : calendar.startOfOpeningDay(calendar.openingDay(now).plusDays(1));
+    private void recordReport(Reservation reservation) {
+        if (reservation.details().problem().orElseThrow().kind() == SeatProblem.Kind.BROKEN) {
+            occupiedSeats.remove(reservation.seat());
+            brokenSeats.putIfAbsent(reservation.seat(), reservation);
+        } else if (!brokenSeats.containsKey(reservation.seat())) {
+            occupiedSeats.put(reservation.seat(), new Slot(now, now.plus(Duration.ofHours(1))));
+        }
     }
 
     /** Notes a broken promise. Only the first finding of each kind is kept. */
@@ -214,8 +228,16 @@ final class Observations {
     /** Returns whether somebody has told the system that the seat can't be used then. */
     boolean isReported(Seat seat, Slot slot) {
         return seat.hasOpenReport(slot)
-                || reportedSeats.containsKey(seat.id())
-                        && reportedSeats.get(seat.id()).overlaps(slot);
+                || brokenSeats.containsKey(seat.id())
+                        && slot.end()
+                                .isAfter(brokenSeats
+                                        .get(seat.id())
+                                        .details()
+                                        .problem()
+                                        .orElseThrow()
+                                        .time())
+                || occupiedSeats.containsKey(seat.id())
+                        && occupiedSeats.get(seat.id()).overlaps(slot);
     }
 
     /** Returns whether the seat is open, and neither reserved, held nor in a turnover that excludes the user. */

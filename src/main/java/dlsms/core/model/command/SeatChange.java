@@ -133,7 +133,8 @@ public record SeatChange(
                 isRetired(before),
                 mergeTexts(before),
                 before.lent(),
-                before.report(),
+                // Staff no longer see a retired seat, so nobody would end its report.
+                before.report().filter(report -> !(report.isOpenEnded() && isRetired(before))),
                 before.picture(),
                 before.loanEnded());
     }

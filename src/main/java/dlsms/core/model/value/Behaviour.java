@@ -36,6 +36,10 @@ public enum Behaviour {
     RECORDED_AVAILABILITY(Level.SEVEN),
     /** A reservation that loses its seat moves to a similar one in any area of its branch, unless staff cancel all. */
     REPLACEMENT_SEATS(Level.SEVEN),
+    /** A report of a broken seat has no end, and counts towards its reporter's limit while it is open. */
+    OPEN_ENDED_REPORTS(Level.SEVEN),
+    /** The holder of a lent seat can report a stranger there, and a loan records when its seat was last used. */
+    LENT_SEAT_USE(Level.SEVEN),
     /** No two waitlist entries of a user have the same creation time. */
     DISTINCT_ENTRY_TIMES(Level.SEVEN),
     /** An account records its former groups, for reports of the past. */

@@ -86,7 +86,8 @@ public final class ExpiredPersonalData {
                         .toList(),
                 history.drawPriority(),
                 history.problemReportTimes().stream()
-                        .filter(time -> !time.isBefore(cutoff))
+                        .filter(time ->
+                                !time.isBefore(cutoff) || state.seatIndex().hasOpenEndedReportFrom(time))
                         .toList(),
                 history.missedMeetings().stream()
                         .filter(meeting -> !meeting.end().isBefore(cutoff))

@@ -14,6 +14,7 @@ import {
 import { say } from '../../shared/base/words.js';
 import { closedPeriods, overlaps, isClosedIndefinitely, areAllClosed } from '../../shared/domain/availability.js';
 import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show } from '../common/desk.js';
+import { reportLabel } from '../common/seat-report.js';
 import { setInStoredList, storedList } from '../common/stored-lists.js';
 import { openBookingForm } from './booking.js';
 import { openPeriodsOn } from './open-times.js';
@@ -223,18 +224,23 @@ function closedHours(area, day) {
 /** @param {Seat} seat @param {Reservation[]} reservations */
 const seatRow = (seat, reservations) => html`
   <li class="line" data-seat=${seat.id}>
-    <button class="seat-name" title=${sayOfSeat('staff.book-seat', seat.id)}
-      @click=${() => openBookingForm({ seat: seat.id })}>${seatName(seat)} <small>${
-        seat.people && seat.people > 1
-          ? say('staff.people-at', { count: seat.people })
-          : seat.features?.includes('power')
-            ? '⚡'
-            : ''
-      }</small>
+    <button class="seat-name ${shownReport(seat) && 'reported'}" title=${sayOfSeat('staff.book-seat', seat.id)}
+      @click=${() => openBookingForm({ seat: seat.id })}>${seatName(seat)}
+      <small>${shownReport(seat) || seatHint(seat)}</small>
     </button>
     <div class="track">${closureBlocks(seat)}${loanBlocks(seat)}${reservations
       .filter((each) => each.status !== 'CANCELLED')
       .map((each) => block(each, reservations, seat))}</div></li>`;
+
+/** Names the seat's report, unless the shown day is over or begins after the report's end. @param {Seat} seat */
+const shownReport = (seat) =>
+  shownPeriod.date >= isoDate(libraryNow()) || shownPeriod.until > +libraryNow()
+    ? reportLabel(seat, new Date(Math.max(shownPeriod.from, +libraryNow())))
+    : '';
+
+/** @param {Seat} seat */
+const seatHint = ({ people = 1, features }) =>
+  people > 1 ? say('staff.people-at', { count: people }) : features?.includes('power') ? '⚡' : '';
 
 /** @param {Seat} seat */
 function closureBlocks(seat) {

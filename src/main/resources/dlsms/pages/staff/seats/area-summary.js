@@ -6,6 +6,7 @@ import { say, sayCount } from '../../shared/base/words.js';
 import { isClosed } from '../../shared/domain/availability.js';
 import { planBackground, planExtent, rescaled } from '../../shared/ui/plan-picture.js';
 import { cellMax, seatPosition, shapesOf, typicalDistance } from '../../shared/ui/seat-plan.js';
+import { reportLabel } from '../common/seat-report.js';
 import { seatNamesText } from './seat-forms.js';
 
 /** @typedef {import('../common/desk.js').Seat} Seat */
@@ -39,9 +40,11 @@ export const featureIcons = (seat) => [...new Set(seat.features.map(iconName))].
 /** Lists the features with their icons, which makes the list a legend too. @param {Area} area @param {Seat[]} seats */
 export function areaSummary(area, seats) {
   const closedSeats = seats.filter(isClosed);
+  const reportedSeats = seats.filter((seat) => reportLabel(seat));
   const unplacedCount = hasPlan(area, seats) ? seats.filter((seat) => !seat.position).length : 0;
   const notes = [
     closedSeats.length && say('plan.closed-seats', { seats: seatNamesText(closedSeats) }),
+    reportedSeats.length && say('plan.reported-seats', { seats: seatNamesText(reportedSeats) }),
     unplacedCount && sayCount('plan.unplaced', unplacedCount),
   ];
   return html`

@@ -5,7 +5,8 @@ import { say } from '../../shared/base/words.js';
 import { seatLabel, textContext } from '../../shared/domain/availability.js';
 import { apiPlanSize, planBackground } from '../../shared/ui/plan-picture.js';
 import { shortNames } from '../../shared/ui/seat-plan.js';
-import { show } from '../common/desk.js';
+import { desk, show } from '../common/desk.js';
+import { reportLabel } from '../common/seat-report.js';
 import { isDragging, onKeyDown, onPointerDown } from './plan-moves.js';
 
 /** @typedef {import('./draft.js').Item} Item */
@@ -92,6 +93,11 @@ function outline(width, height, cell) {
   return svg`<rect x=${gap} y=${gap} width=${width - 2 * gap} height=${height - 2 * gap} rx=${cell / 6}></rect>`;
 }
 
+/** @param {number} cell */
+const reportBadge = (cell) => svg`
+  <g class="report-badge" transform="translate(${cell * 0.85} ${cell * 0.15})"><circle r=${cell * 0.18}></circle>
+    <text font-size=${cell * 0.3}>!</text></g>`;
+
 /**
  * @param {PlanDraft} draft @param {Item} item
  * @param {{caption: string, labelSize: number, overlaps: boolean}} appearance
@@ -110,15 +116,19 @@ function itemPicture(draft, item, { caption, labelSize, overlaps }) {
             LABEL: /** @type {const} */ ('staff.text'),
           }[kind],
         )} ${text}`;
+  const report = kind === 'SEAT' ? reportLabel(desk.live?.seats.get(item.id ?? 0)) : '';
+  const tooltip = [text === caption ? '' : text, report].filter(Boolean).join(', ');
   // A room's name goes at the top, because seats occupy the middle.
   const [left, top] = kind === 'WALL' ? [draft.cell * 0.2, draft.cell * 0.3] : [width / 2, height / 2];
   return svg`
-    <g class="item ${kind.toLowerCase()} ${overlaps ? 'overlapping' : ''}" data-key=${id}
+    <g class="item ${kind.toLowerCase()} ${overlaps ? 'overlapping' : ''} ${report && 'reported'}" data-key=${id}
         role="button" tabindex="0" aria-pressed=${isChosen}
-        aria-label=${positionText(name, item, draft.cell)} transform="translate(${item.x} ${item.y})">
+        aria-label=${positionText(report ? `${name}, ${report}` : name, item, draft.cell)}
+        transform="translate(${item.x} ${item.y})">
       ${outline(width, height, draft.cell)}
       <text x=${left} y=${top} font-size=${kind === 'SEAT' ? labelSize : draft.cell * 0.36}>${caption}</text>
-      ${text && text !== caption ? svg`<title>${text}</title>` : nothing}
+      ${report ? reportBadge(draft.cell) : nothing}
+      ${tooltip ? svg`<title>${tooltip}</title>` : nothing}
       ${
         isChosen && kind !== 'SEAT'
           ? svg`

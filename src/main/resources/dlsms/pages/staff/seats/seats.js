@@ -20,6 +20,7 @@ import {
   show,
   worksEverywhere,
 } from '../common/desk.js';
+import { reportLabel } from '../common/seat-report.js';
 import { withSeats } from '../common/view-state.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
@@ -169,7 +170,9 @@ function seatList(area, areaSeats) {
       (seat) => html`
       <li><button class="seat-chip ${seatClass(seat)}" aria-pressed=${selectedIds.has(seat.id ?? 0)}
         aria-label=${seatDescription(seat)} title=${seatDescription(seat)}
-        @click=${() => toggle(seat)}>${seatName(seat)}<small>${featureIcons(seat)}</small></button></li>`,
+        @click=${() => toggle(seat)}>${seatName(seat)} <small>${
+          reportLabel(seat) || featureIcons(seat)
+        }</small></button></li>`,
     )}</ul>`;
 }
 
@@ -177,6 +180,7 @@ function seatList(area, areaSeats) {
 const seatDescription = (seat) =>
   [
     sayOfSeat('staff.seat-named', seat.id),
+    ...(reportLabel(seat) ? [reportLabel(seat)] : []),
     ...(seat.features ?? []).map((each) => featureText(each, 'staff.has-')),
     ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
     ...(isClosed(seat) ? [say('staff.closed')] : []),
@@ -192,7 +196,8 @@ const seatDescription = (seat) =>
   ].join(', ');
 
 /** @param {Seat} seat */
-const seatClass = (seat) => (isClosed(seat) ? 'shut' : loanPeriodAt(seat, libraryNow()) ? 'lent' : '');
+const seatClass = (seat) =>
+  isClosed(seat) ? 'shut' : reportLabel(seat) ? 'reported' : loanPeriodAt(seat, libraryNow()) ? 'lent' : '';
 
 function actions() {
   const selectedSeats = branchSeats().filter((seat) => selectedIds.has(seat.id ?? 0));

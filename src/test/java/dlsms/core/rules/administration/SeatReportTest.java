@@ -18,17 +18,25 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.SeatReport;
+import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.StaffRole;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -42,18 +50,105 @@ class SeatReportTest {
     private final Student cem = campus.cem;
 
     @Test
-    void brokenSeatIsNotChosenUntilTheDayEnds() {
-        Reservation moved = reportsBroken(ann, TABLE);
-        assertThat(moved.seat()).isEqualTo(OTHER_TABLE);
-
-        assertThat(ben.reservesAny(campus.from("08:00", "12:00"), anyIn("Groups")))
-                .isInstanceOf(Outcome.WaitlistJoined.class);
-        assertThat(cem.reservesAny(campus.from("2026-03-03 08:00", "12:00"), anyIn("Groups")))
-                .isInstanceOf(Outcome.ReservedSeveral.class);
-        assertThat(campus.open(cem).getFirst().seat()).isEqualTo(TABLE);
+    void brokenSeatIsNotChosenUntilStaffEndItsReport() {
+        assertThat(reportsBroken(ann, TABLE).seat()).isEqualTo(OTHER_TABLE);
         assertThat(library.state.nextDeadline()).contains(campus.at("12:00"));
-        campus.waitsUntil("2026-03-03 00:00");
+        campus.waitsUntil("2026-03-05 08:00");
+        Slot morning = campus.from("2026-03-05 09:00", "12:00");
+
+        ben.reservesAny(morning, anyIn("Groups"));
+        assertThat(campus.open(ben).getFirst().seat()).isEqualTo(OTHER_TABLE);
+        assertThat(cem.reservesAny(morning, anyIn("Groups"))).isInstanceOf(Outcome.WaitlistJoined.class);
+
+        library.does(new LibraryCommand.EndSeatReport(TABLE, false));
+        assertThat(library.notifiedEntries()).hasSize(1);
+    }
+
+    @Test
+    void reportOfABrokenSeatEndsWithTheDayDuringAnUpgrade() {
+        var old = new Campus(Level.SIX);
+        Reservation own = accepted(old.ann.reserves(TABLE, old.from("08:00", "12:00")));
+        accepted(old.ann.does(broken(own)));
+        assertThat(old.library.state.seatIndex().reportedSeats()).hasSize(1);
+
+        old.waitsUntil("2026-03-03 00:00");
+
+        assertThat(old.library.state.seatIndex().reportedSeats()).isEmpty();
+    }
+
+    @Test
+    void brokenSeatStaysReportedWhateverAnotherStudentDoesThere() {
+        reportsBroken(ann, TABLE);
+        campus.addSeat("Main", "Groups");
+        campus.waitsUntil("09:00");
+
+        Reservation his = accepted(ben.sitsDown(TABLE, campus.at("11:00")));
+        accepted(ben.does(broken(his)));
+        accepted(ben.undoes(his));
+
+        assertThat(library.state.seat(TABLE).orElseThrow().details().report())
+                .contains(SeatReport.broken(campus.at("08:00")));
+    }
+
+    @Test
+    void reporterWhoUndoesHerMoveEndsHerReportOfABrokenSeat() {
+        Reservation table = accepted(ann.sitsDown(TABLE, campus.at("12:00")));
+        campus.waitsUntil("09:00");
+        accepted(ann.does(broken(table)));
+        campus.waitsUntil("09:01");
+
+        accepted(ann.undoes(table));
+
         assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
+        assertThat(ann.details().history().problemReportTimes()).isEmpty();
+    }
+
+    @Test
+    void retiringABrokenSeatEndsItsReport() {
+        reportsBroken(ann, TABLE);
+
+        campus.changes(TABLE, SeatChange.builder().retired(true).build());
+
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
+    }
+
+    @Test
+    void nobodyEmptiesARoomByReportingOneBrokenSeatADay() {
+        IntStream.range(0, 5).forEach(more -> campus.addSeat("Main", "Groups"));
+        for (SeatId seat : List.of(TABLE, DESK, DOCTORAL_DESK)) {
+            accepted(ann.does(broken(sitsForAnHour(ann, seat))));
+            campus.waitsUntil(library.now().plus(Duration.ofDays(1)));
+        }
+        Reservation fourth = sitsForAnHour(ann, OTHER_TABLE);
+
+        assertThat(refused(Refusal.TOO_MANY_REPORTS, ann.does(broken(fourth))).possibleFrom())
+                .isEmpty();
+        Reservation replacement = accepted(ann.reports(fourth));
+        refused(Refusal.TOO_MANY_REPORTS, ann.does(broken(replacement)));
+
+        library.does(new LibraryCommand.EndSeatReport(DESK, false));
+        accepted(ann.does(broken(replacement)));
+    }
+
+    @Test
+    void deletionOfOldDataKeepsTheTimeOfAReportWhileItIsOpen() {
+        library.does(new NameRetentionCommand.KeepNames(30));
+        reportsBroken(ann, TABLE);
+        Instant later = campus.at("08:00").plus(Duration.ofDays(40));
+        var expired = ExpiredPersonalData.of(library.state, later).orElseThrow();
+        Supplier<List<Instant>> kept = () -> {
+            User user = library.state.user(ann.id()).orElseThrow();
+            return expired.withoutExpiredData(user)
+                    .orElse(user)
+                    .details()
+                    .history()
+                    .problemReportTimes();
+        };
+        assertThat(kept.get()).containsExactly(campus.at("08:00"));
+
+        library.does(new LibraryCommand.EndSeatReport(TABLE, false));
+
+        assertThat(kept.get()).isEmpty();
     }
 
     @Test
@@ -120,8 +215,8 @@ class SeatReportTest {
     }
 
     @Test
-    void sittingDownByHandEndsTheReport() {
-        reportsBroken(ann, TABLE);
+    void sittingDownByHandEndsTheReportOfAnOccupiedSeat() {
+        accepted(ann.reports(accepted(ann.reserves(TABLE, campus.from("08:00", "12:00")))));
 
         accepted(ben.sitsDown(TABLE, campus.at("10:00")));
 
@@ -156,13 +251,13 @@ class SeatReportTest {
     void nobodyEmptiesARoomWithReports() {
         IntStream.range(0, 5).forEach(more -> campus.addSeat("Main", "Groups"));
         Reservation hers = accepted(ann.reserves(TABLE, campus.from("08:00", "12:00")));
-        for (int report = 0; report < SeatProblemRules.REPORTS_MAX; report++) {
+        for (int report = 0; report < ReportLimits.REPORTS_MAX; report++) {
             hers = accepted(ann.reports(hers));
         }
 
         assertThat(refused(Refusal.TOO_MANY_REPORTS, ann.reports(hers)).possibleFrom())
                 .contains(campus.at("2026-03-03 08:00"));
-        assertThat(library.state.seatIndex().reportedSeats()).hasSize(SeatProblemRules.REPORTS_MAX);
+        assertThat(library.state.seatIndex().reportedSeats()).hasSize(ReportLimits.REPORTS_MAX);
     }
 
     @Test
@@ -265,8 +360,15 @@ class SeatReportTest {
 
     private Reservation reportsBroken(Student student, SeatId seat) {
         Reservation own = accepted(student.reserves(seat, campus.from("08:00", "12:00")));
-        return accepted(
-                student.does(new LibraryCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, Optional.empty())));
+        return accepted(student.does(broken(own)));
+    }
+
+    private static LibraryCommand broken(Reservation own) {
+        return new LibraryCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, Optional.empty());
+    }
+
+    private Reservation sitsForAnHour(Student student, SeatId seat) {
+        return accepted(student.sitsDown(seat, library.now().plus(Duration.ofHours(1))));
     }
 
     private Reservation reportsBrokenUniqueDesk() {
