@@ -29,6 +29,7 @@ import dlsms.feature.notices.NoticeApi;
 import dlsms.feature.overview.OverviewApi;
 import dlsms.feature.overview.Overviews;
 import dlsms.feature.presence.PresenceApi;
+import dlsms.feature.presence.RoundApi;
 import dlsms.feature.privacy.PrivacyApi;
 import dlsms.feature.reports.ReportApi;
 import dlsms.feature.reservations.ChangeLists;
@@ -113,6 +114,7 @@ public record ApiServices(
                 new LoanApi(useCases.loans(), access.accounts(), channels),
                 new AllocationApi(useCases.allocations(), access.accounts(), channels),
                 new PresenceApi(gateway, useCases.screens(), useCases.gates(), useCases.reservations(), access),
+                new RoundApi(gateway),
                 new WaitlistApi(useCases.waitlist(), access.accounts()),
                 new NoticeApi(useCases.noticeList(), access.accounts()),
                 new OverviewApi(

@@ -54,6 +54,7 @@ class RequiredFieldsTest {
         SAMPLES.put("end_time", until);
         SAMPLES.put("preferences", "[{\"seat_id\":6}]");
         SAMPLES.putAll(Map.of("from_date", "\"2027-04-01\"", "day_count", "7"));
+        SAMPLES.put("seat_count", "1");
         SAMPLES.put("user_ids", "[9]");
         SAMPLES.put("AcceptTerms.version", "1");
         SAMPLES.put("ReportSeatProblem.kind", "\"BROKEN\"");

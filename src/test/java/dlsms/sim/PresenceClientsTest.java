@@ -23,6 +23,8 @@ class PresenceClientsTest {
             "PassGate",
             "PassGate outdated",
             "ReportEmpty",
+            "FinishRound",
+            "ClearSeat",
             "SuspendPresence",
             "SeeScreen",
             "ChangeParty",

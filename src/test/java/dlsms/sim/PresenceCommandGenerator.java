@@ -214,8 +214,12 @@ final class PresenceCommandGenerator {
                 default -> by(user, new LibraryCommand.CheckIn(taken.id(), proof()));
             };
         }
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(8)) {
             case 0, 1 -> by(pick(users), new PresenceCommand.ReportEmpty(taken.seat(), proof()));
+            case 4 ->
+                byStaff(new PresenceCommand.FinishRound(
+                        DESKS, now, 2, 1, List.of(new PresenceCommand.EmptySeat(taken.id(), recentTime(now))), 0));
+            case 5 -> byStaff(new PresenceCommand.ClearSeat(taken.seat()));
             case 2 -> passGate(user, false, now);
             case 3 -> by(user, new LibraryCommand.End(taken.id()));
             default -> by(user, new LibraryCommand.Cancel(taken.id()));

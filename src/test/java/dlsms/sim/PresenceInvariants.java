@@ -57,7 +57,8 @@ final class PresenceInvariants {
             case PresenceCommand.SuspendPresence suspend -> areScreensOff = true;
             case PresenceCommand.SeeScreen see -> areScreensOff = false;
             case PresenceCommand.PassGate pass -> onPassage(done, pass);
-            case PresenceCommand.ReportEmpty report -> done.reservations().forEach(each -> reported.add(each.id()));
+            case PresenceCommand.ReportEmpty _, PresenceCommand.FinishRound _ ->
+                done.reservations().forEach(each -> reported.add(each.id()));
             default -> {}
         }
         for (Reservation each : done.reservations()) {

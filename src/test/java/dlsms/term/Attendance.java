@@ -401,6 +401,18 @@ final class Attendance {
             requests.changeStay(there, dice);
         } else if (dice.chance(2)) {
             reportEmptySeat(dice);
+        } else if (others == 0 && building.gateEntryTime(person.id()).isEmpty() && dice.chance(0.7)) {
+            leaveBag(there, dice);
+        }
+    }
+
+    /** Leaves without telling anybody. Half of these students stay away even if they are asked to return. */
+    private void leaveBag(Reservation there, SeededRandom dice) {
+        if (dice.chance(50)) {
+            stepOut(there, dice.minutes(30, 180), dice);
+        } else {
+            markNeglected(there);
+            walkAway(there, dice);
         }
     }
 

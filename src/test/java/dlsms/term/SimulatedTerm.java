@@ -43,6 +43,9 @@ final class SimulatedTerm implements GroundTruth {
     /** The instructions that message readers have followed. */
     final List<Instruction> followedInstructions = new ArrayList<>();
 
+    /** What staff saw in each round that they finished. */
+    final List<Rounds.Seen> rounds = new ArrayList<>();
+
     private final Map<UserId, Participant> people = new TreeMap<>();
     private final Consumer<Step> observer;
 
@@ -104,6 +107,7 @@ final class SimulatedTerm implements GroundTruth {
                         people.values(),
                         new Staff(this).actions(),
                         new ServiceDesk(this).actions(),
+                        List.<Participant>of(new Rounds(this)),
                         new RuleChanges(this).actions(),
                         new LateCancellations(this).actions(),
                         messages.actions())

@@ -148,6 +148,9 @@ final class CommandDecoder {
             decoderEntry(BodyCase.ARRIVE, command -> PresenceCodec.decode(command.getArrive())),
             decoderEntry(BodyCase.PASS_GATE, command -> PresenceCodec.decode(command.getPassGate())),
             decoderEntry(BodyCase.REPORT_EMPTY, command -> PresenceCodec.decode(command.getReportEmpty())),
+            decoderEntry(BodyCase.FINISH_ROUND, command -> PresenceCodec.decode(command.getFinishRound())),
+            decoderEntry(
+                    BodyCase.CLEAR_SEAT, command -> new PresenceCommand.ClearSeat(new SeatId(command.getClearSeat()))),
             decoderEntry(
                     BodyCase.SEE_SCREEN,
                     command -> new PresenceCommand.SeeScreen(PresenceCodec.decode(command.getSeeScreen()))),

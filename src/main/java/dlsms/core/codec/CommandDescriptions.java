@@ -158,6 +158,10 @@ final class CommandDescriptions {
                         + passage.time();
             case PresenceCommand.ReportEmpty report ->
                 "report seat " + report.seat() + " as empty" + describeProof(report.proof());
+            case PresenceCommand.FinishRound round ->
+                "finish a round" + describePlace(round.area()) + " with "
+                        + round.emptySeats().size() + " of " + round.checkedInCount() + " checked-in seats empty";
+            case PresenceCommand.ClearSeat(SeatId seat) -> "note that seat " + seat + " is cleared";
             case PresenceCommand.SeeScreen(Scope place) -> "note that a screen works" + describePlace(place);
             case PresenceCommand.SuspendPresence(Scope area) -> "ask for no code" + describePlace(area);
             case PartyCommand.ChangeParty change ->

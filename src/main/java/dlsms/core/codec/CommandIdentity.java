@@ -72,6 +72,7 @@ public final class CommandIdentity {
                 false;
             case LibraryCommand.Tick _, LibraryCommand.RenewTimeZone _, LibraryCommand.RaiseLevel _ -> false;
             case LibraryCommand.Operation _, LibraryCommand.SetRetention _, LibraryCommand.DropHistory _ -> false;
+            case PresenceCommand.FinishRound _, PresenceCommand.ClearSeat _ -> false;
             case PresenceCommand.SeeScreen _, PresenceCommand.SuspendPresence _, PrivacyCommand _ -> false;
             case LibraryCommand.MessageSettingsCommand _,
                     MessagingCommand _,

@@ -12,6 +12,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.wire.command.Arrive;
 import dlsms.wire.command.ChangeList;
 import dlsms.wire.command.Command;
+import dlsms.wire.command.FinishRound;
 import dlsms.wire.command.PassGate;
 import dlsms.wire.command.Place;
 import dlsms.wire.command.ReportEmpty;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Encodes and decodes proofs of presence, and screen and gate commands. */
+/** Encodes and decodes proofs of presence, and the commands of screens, gates and rounds. */
 final class PresenceCodec {
 
     private PresenceCodec() {}
@@ -73,9 +74,25 @@ final class PresenceCodec {
             case PresenceCommand.ReportEmpty(SeatId seat, Optional<Proof> proof) ->
                 target.setReportEmpty(
                         ReportEmpty.newBuilder().setSeatId(seat.value()).setProof(encode(proof)));
+            case PresenceCommand.FinishRound round -> target.setFinishRound(encode(round));
+            case PresenceCommand.ClearSeat(SeatId seat) -> target.setClearSeat(seat.value());
             case PresenceCommand.SeeScreen(Scope place) -> target.setSeeScreen(encode(place));
             case PresenceCommand.SuspendPresence(Scope area) -> target.setSuspendPresence(encode(area));
         }
+    }
+
+    private static FinishRound encode(PresenceCommand.FinishRound round) {
+        var encoded = FinishRound.newBuilder()
+                .setArea(encode(round.area()))
+                .setStart(Micros.of(round.start()))
+                .setSeatCount(round.seatCount())
+                .setCheckedInCount(round.checkedInCount())
+                .setUnreservedCount(round.unreservedCount());
+        round.emptySeats()
+                .forEach(seat -> encoded.addEmptySeatsBuilder()
+                        .setReservationId(seat.reservation().value())
+                        .setTime(Micros.of(seat.time())));
+        return encoded.build();
     }
 
     static Place encode(Scope place) {
@@ -114,6 +131,19 @@ final class PresenceCodec {
 
     static LibraryCommand decode(ReportEmpty command) {
         return new PresenceCommand.ReportEmpty(new SeatId(command.getSeatId()), decodeProof(command.getProof()));
+    }
+
+    static LibraryCommand decode(FinishRound command) {
+        return new PresenceCommand.FinishRound(
+                decode(command.getArea()),
+                Micros.toInstant(command.getStart()),
+                command.getSeatCount(),
+                command.getCheckedInCount(),
+                command.getEmptySeatsList().stream()
+                        .map(seat -> new PresenceCommand.EmptySeat(
+                                new ReservationId(seat.getReservationId()), Micros.toInstant(seat.getTime())))
+                        .toList(),
+                command.getUnreservedCount());
     }
 
     /** Clears the proofs of presence that the node has added, because they may differ between retries. */

@@ -56,8 +56,9 @@ public final class ReservationCodec {
             source.originalEnd().map(Micros::of).ifPresent(encoded::setOpenUntil);
         });
         details.emptyReport()
-                .ifPresent(
-                        report -> record.setReported(Micros.of(report.time())).setReportOpen(report.isOpen()));
+                .ifPresent(report -> record.setReported(Micros.of(report.time()))
+                        .setReportOpen(report.isOpen())
+                        .setSeatCleared(report.isSeatCleared()));
         details.stay().start().map(Micros::of).ifPresent(record::setStayStart);
         details.stay().relinquishedAt().map(Micros::of).ifPresent(record::setGivenBack);
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
@@ -119,7 +120,8 @@ public final class ReservationCodec {
                 record.getUncounted(),
                 record.hasSource() ? Optional.of(decode(record.getSource())) : Optional.empty(),
                 ValueCodec.optionalInstant(record.hasReported(), record.getReported())
-                        .map(time -> new ReservationDetails.EmptyReport(time, record.getReportOpen())),
+                        .map(time -> new ReservationDetails.EmptyReport(
+                                time, record.getReportOpen(), record.getSeatCleared())),
                 record.hasParty() ? PartyCodec.decode(record.getParty()) : Party.NONE,
                 new Stay(
                         ValueCodec.optionalInstant(record.hasStayStart(), record.getStayStart()),

@@ -118,7 +118,7 @@ public enum Cause {
     WAIT_FULFILLED,
     /** The reservation ended before its user had a fair chance to check in, so it is cancelled. */
     CHECK_IN_IMPOSSIBLE,
-    /** Another user reported the seat as empty. */
+    /** Another user or a round reported the seat as empty. */
     REPORTED_EMPTY,
     /** The screens of an area are offline, so check-in there needs no code. */
     PRESENCE_SUSPENDED,
@@ -319,7 +319,9 @@ public enum Cause {
     REPORT_TEXT_ERASED,
     ACCESS_KEYS_ADOPTED,
     /** A deadline was postponed, because a message about it was still queued or was sent late. */
-    MESSAGE_DELAYED;
+    MESSAGE_DELAYED,
+    /** Staff have cleared a seat that was reported empty, and that its holder didn't return to. */
+    SEAT_CLEARED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

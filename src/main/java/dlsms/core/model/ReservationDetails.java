@@ -95,8 +95,18 @@ public record ReservationDetails(
      * A report that the seat is empty.
      *
      * @param isOpen true if the user has not returned since the report
+     * @param isSeatCleared true if the user never returned, and staff have cleared the seat
      */
-    public record EmptyReport(Instant time, boolean isOpen) {}
+    public record EmptyReport(Instant time, boolean isOpen, boolean isSeatCleared) {
+
+        public EmptyReport(Instant time, boolean isOpen) {
+            this(time, isOpen, false);
+        }
+
+        public EmptyReport withSeatCleared() {
+            return new EmptyReport(time, isOpen, true);
+        }
+    }
 
     /** Returns the details for a new reservation that replaces {@code before}, as in a move. */
     public static ReservationDetails movedFrom(Reservation before) {
@@ -239,6 +249,7 @@ public record ReservationDetails(
         source.ifPresent(imported -> imported.hashInto(hash));
         emptyReport.ifPresent(
                 latest -> hash.add("report").add(Micros.of(latest.time())).add(latest.isOpen()));
+        emptyReport.filter(EmptyReport::isSeatCleared).ifPresent(latest -> hash.add("seat cleared"));
         if (!party.equals(Party.NONE)) {
             party.hashInto(hash);
         }

@@ -129,7 +129,8 @@ final class DataCategoryProtos {
         add(
                 "reservations",
                 "reservations: seat, times, a wish for a window or quiet,"
-                        + " check-in and its proof, breaks, reports of an empty seat, guests and their"
+                        + " check-in and its proof, breaks, reports of an empty seat, also from the staff's rounds,"
+                        + " and whether staff then cleared it; guests and their"
                         + " answers, who of them is in the room while it is in use, approval, outcome,"
                         + " whether staff made them; their purpose and the answer to a room question,"
                         + " which an erasure deletes",

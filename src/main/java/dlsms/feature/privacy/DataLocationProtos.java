@@ -207,8 +207,9 @@ final class DataLocationProtos {
                 "browsers",
                 "Browsers",
                 List.of("the person's own device"),
-                "It has a cookie with the session, and the person's own reservations for use without a network.",
-                "The session lasts " + Tokens.LIFETIME.toHours() + " hours. Signing out deletes both."
-                        + staySignedInText);
+                "It has a cookie with the session, and the person's own reservations for use without a network."
+                        + " Staff's devices keep an unfinished round: seat and reservation numbers, without names.",
+                "The session lasts " + Tokens.LIFETIME.toHours()
+                        + " hours. Signing out deletes the cookie and the reservations." + staySignedInText);
     }
 }

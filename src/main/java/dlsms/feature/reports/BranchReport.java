@@ -278,6 +278,8 @@ public final class BranchReport {
             }
             case PROVEN -> area.provenCheckIns.merge(key, amount, Long::sum);
             case WAITS -> area.waitHistogram.merge(key, amount, Long::sum);
+            case ROUNDS, ROUND_SEATS, ROUND_CHECKED_IN, ROUND_EMPTY, ROUND_UNRESERVED ->
+                area.sums.merge(figure, amount, Long::sum);
             case LATE_CHECK_INS -> attendance.addLateCheckIns(key, amount);
             case FREED_SECONDS -> attendance.addFreedSeconds(key, amount);
             case RESERVED_MINUTES -> {

@@ -26,6 +26,7 @@ import dlsms.wire.v1.ReportsProto;
 import dlsms.wire.v1.ReservationChangesProto;
 import dlsms.wire.v1.Reservations;
 import dlsms.wire.v1.RoomsProto;
+import dlsms.wire.v1.RoundsProto;
 import dlsms.wire.v1.Seats;
 import dlsms.wire.v1.SuggestionsProto;
 import dlsms.wire.v1.TermsProto;
@@ -52,6 +53,7 @@ public final class PublicApi {
                 LoansProto.getDescriptor(),
                 AllocationsProto.getDescriptor(),
                 PresenceProto.getDescriptor(),
+                RoundsProto.getDescriptor(),
                 Waitlist.getDescriptor(),
                 DailyDrawsProto.getDescriptor(),
                 LibraryProto.getDescriptor(),

@@ -84,6 +84,15 @@ const pages = {
     group: 'desk',
     count: attentionCount,
   },
+  round: {
+    title: 'round.title',
+    help: 'docs/guide/rounds.md',
+    page: async () => (await import('./reservations/round.js')).roundPage,
+    needs: ['desk'],
+    isOfLibrary: true,
+    isUnlisted: true,
+    group: 'desk',
+  },
   seats: {
     title: 'staff.seats',
     help: 'docs/guide/seats.md',

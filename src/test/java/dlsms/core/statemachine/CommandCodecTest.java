@@ -133,6 +133,15 @@ class CommandCodecTest {
                                             .build(),
                                     LibraryCommand.WhenReserved.REFUSE),
                             new LibraryCommand.EndSeatReport(new SeatId(1), true),
+                            new PresenceCommand.FinishRound(
+                                    new Scope("Main", "Silent"),
+                                    Instant.ofEpochSecond(60),
+                                    12,
+                                    9,
+                                    List.of(new PresenceCommand.EmptySeat(
+                                            new ReservationId(3), Instant.ofEpochSecond(90))),
+                                    2),
+                            new PresenceCommand.ClearSeat(new SeatId(4)),
                             new LibraryCommand.SetPicture(
                                     new Scope("Main", "Hall"),
                                     Optional.of(SEAT),

@@ -71,6 +71,7 @@ public final class Judge {
                 new EvasionCheck(observations)::check,
                 new ChoiceCheck(observations)::check,
                 new OfferCheck(observations)::check,
+                new RoundCheck(observations)::check,
                 waste::check,
                 fairness::check,
                 new RequestCheck(observations)::check,

@@ -1,6 +1,8 @@
 package dlsms.core.model.command;
 
 import dlsms.core.model.Scope;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.ReservationId;
@@ -32,6 +34,40 @@ public sealed interface PresenceCommand extends LibraryCommand.FeatureCommand {
 
     /** Reports that a checked-in user's seat is empty. */
     record ReportEmpty(SeatId seat, Optional<Proof> proof) implements PresenceCommand, LibraryCommand.SeatScoped {}
+
+    /**
+     * Reports what staff saw on a round of an area.
+     *
+     * @param seatCount the seats that were neither closed nor lent
+     * @param checkedInCount the seats that were checked in and not on a break, including the empty ones
+     * @param unreservedCount the free seats where somebody sat
+     */
+    record FinishRound(
+            Scope area,
+            Instant start,
+            int seatCount,
+            int checkedInCount,
+            List<EmptySeat> emptySeats,
+            int unreservedCount)
+            implements PresenceCommand, LibraryCommand.StaffOnly {
+
+        @Override
+        public Level requiredLevel() {
+            return Behaviour.ROUNDS.level();
+        }
+    }
+
+    /** A checked-in reservation whose seat staff saw empty at this time. */
+    record EmptySeat(ReservationId reservation, Instant time) {}
+
+    /** Reports that staff have cleared a seat that its holder didn't return to. */
+    record ClearSeat(SeatId seat) implements PresenceCommand, LibraryCommand.SeatScoped, LibraryCommand.StaffOnly {
+
+        @Override
+        public Level requiredLevel() {
+            return Behaviour.ROUNDS.level();
+        }
+    }
 
     /** Reports that a screen in a branch or area is online, so check-in there requires a code. */
     record SeeScreen(Scope place) implements PresenceCommand, LibraryCommand.StaffOnly {}

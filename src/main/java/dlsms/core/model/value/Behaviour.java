@@ -20,6 +20,8 @@ public enum Behaviour {
     COMPLETE_UNDO(Level.SEVEN),
     /** A reservation records that staff made it for the user, and their reason as its purpose. */
     RESERVATION_PURPOSE(Level.SEVEN),
+    /** Staff can finish a round, and record that they have cleared a seat. */
+    ROUNDS(Level.SEVEN),
     /** A new cluster has a retention period for names, and a decision to keep them forever is stored. */
     DEFAULT_NAME_RETENTION(Level.SEVEN),
     /** A place without a value for a rule has the one in {@code BookingRules.DEFAULTS}. */

@@ -40,7 +40,17 @@ public enum Figure {
      */
     SEATS(14),
     /** Counts the waitlist users who were notified of a free seat. The key is their waiting time in minutes. */
-    WAITS(15);
+    WAITS(15),
+    /** Counts the staff's rounds; see {@code RoundRules}. The key is the local hour in which a round began. */
+    ROUNDS(16),
+    /** Sums the seats that were neither closed nor lent in each round. The key is that of {@link #ROUNDS}. */
+    ROUND_SEATS(17),
+    /** Sums the seats that were checked in and not on a break. The key is that of {@link #ROUNDS}. */
+    ROUND_CHECKED_IN(18),
+    /** Sums the checked-in seats where nobody sat. The key is that of {@link #ROUNDS}. */
+    ROUND_EMPTY(19),
+    /** Sums the free seats where somebody sat. The key is that of {@link #ROUNDS}. */
+    ROUND_UNRESERVED(20);
 
     private final int number;
 

@@ -41,6 +41,8 @@ public final class PresenceRules {
             case PresenceCommand.Arrive arrive -> arrivalRules.arrive(context, arrive);
             case PresenceCommand.PassGate pass -> arrivalRules.passGate(context, pass);
             case PresenceCommand.ReportEmpty report -> reportEmpty(context, report);
+            case PresenceCommand.FinishRound round -> RoundRules.finish(context, round);
+            case PresenceCommand.ClearSeat clear -> RoundRules.clear(context, clear.seat());
             case PresenceCommand.SeeScreen(Scope place) -> endScreenOutages(context, place);
             case PresenceCommand.SuspendPresence(Scope area) -> startScreenOutage(context, area);
         };
@@ -63,7 +65,7 @@ public final class PresenceRules {
                 .orElseGet(() -> Decision.of(Refusal.CANNOT_REPORT.rejected()));
     }
 
-    private static boolean isPresent(Reservation reservation) {
+    static boolean isPresent(Reservation reservation) {
         return reservation.status() == Reservation.Status.CHECKED_IN && !reservation.isAway();
     }
 
@@ -95,12 +97,15 @@ public final class PresenceRules {
     }
 
     private static Decision markReportedEmpty(RuleContext context, Reservation occupied) {
+        LibraryEvent.Changed event = reportedEmptyEvent(context, occupied);
+        return Decision.of(new Outcome.Changed(event.record()), event);
+    }
+
+    static LibraryEvent.Changed reportedEmptyEvent(RuleContext context, Reservation occupied) {
         Reservation reportedReservation = occupied.withCheckInDeadline(
                         Optional.of(BreakDeadlines.answerReportBy(context, occupied)))
                 .with(occupied.details().with(new ReservationDetails.EmptyReport(context.now(), true)));
-        return Decision.of(
-                new Outcome.Changed(reportedReservation),
-                LibraryEvent.Changed.updated(Cause.REPORTED_EMPTY, occupied, reportedReservation));
+        return LibraryEvent.Changed.updated(Cause.REPORTED_EMPTY, occupied, reportedReservation);
     }
 
     private static Decision startScreenOutage(RuleContext context, Scope area) {

@@ -168,12 +168,14 @@ export function abandonRequests() {
  * @param {boolean} [options.isLocal] lets a node answer without the leader, once it has caught up with this tab
  * @param {boolean} [options.isPersistent] retries a write throughout a leader change, a short overload or a draw
  * @param {string} [options.intent] identifies a persistent write whose body can change without user input
+ * @param {string} [options.key] the idempotency key of a write that the caller repeats itself
  * @returns {Promise<any>}
  */
 export function ask(path, options = {}) {
-  const { verb = 'GET', body, token, millisMax, isLocal, isPersistent, intent } = options;
+  const { verb = 'GET', body, token, millisMax, isLocal, isPersistent, intent, key } = options;
   /** @type {Record<string, string>} */
-  const headers = verb === 'GET' ? {} : { 'Content-Type': 'application/json', 'Idempotency-Key': newIdempotencyKey() };
+  const headers =
+    verb === 'GET' ? {} : { 'Content-Type': 'application/json', 'Idempotency-Key': key ?? newIdempotencyKey() };
   if (token) {
     headers.Authorization = `Bearer ${token}`;
   }

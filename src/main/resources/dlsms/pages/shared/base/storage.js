@@ -24,6 +24,8 @@ const lastingKeys = [
   // what can outlast a session outside this page: the university's session, push notifications, and an import, whose
   // sign-in codes need a fresh sign-in
   ...['from-university', 'notified', 'imports'],
+  // an unfinished round, which has no names and is shown only to the member of staff who began it
+  'round',
 ];
 
 /** @param {Storage} storage */

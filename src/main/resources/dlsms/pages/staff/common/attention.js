@@ -1,6 +1,6 @@
 /**
- * Tracks the items that need staff attention and are counted in the menu: pending approvals, offline screens, public
- * numbers awaiting entry, and overdue keys.
+ * Tracks the items that need staff attention and are counted in the menu: pending approvals, offline screens, seats to
+ * clear, public numbers awaiting entry, and overdue keys.
  */
 
 import { fetchAllRules, ask } from '../../shared/api/api.js';
@@ -90,6 +90,23 @@ export async function loadLoanAttention() {
 
 export const loanAttention = () => (lending.branch === desk.branch ? lending : { awaited: [], overdue: 0 });
 
-export const refreshAttention = () => Promise.all([loadOptional(loadAttention), loadOptional(loadLoanAttention)]);
+const clearing = { branch: '', asked: 0, answered: 0, seats: /** @type {Schemas['SeatToClear'][]} */ ([]) };
+
+export async function loadSeatsToClear() {
+  const { branch } = desk;
+  if (!branch || !may('desk')) {
+    return;
+  }
+  const requestNumber = ++clearing.asked;
+  const { seats = [] } = await ask(`${branchPath(branch)}/seatsToClear`);
+  if (requestNumber > clearing.answered) {
+    Object.assign(clearing, { branch, answered: requestNumber, seats });
+  }
+}
+
+export const seatsToClear = () => (clearing.branch === desk.branch ? clearing.seats : []);
+
+export const refreshAttention = () =>
+  Promise.all([loadAttention, loadLoanAttention, loadSeatsToClear].map((load) => loadOptional(load)));
 
 setInterval(() => !document.hidden && refreshAttention(), pollMillis);

@@ -20,6 +20,8 @@ import { isActive, openReservation, userName } from './reservation.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
 /** @typedef {import('../common/desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').Schemas['Area']} Area */
+/** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 
 /** A free seat is marked if it is reserved or closed within this time. */
 const soonMillis = 30 * 60_000;
@@ -34,6 +36,12 @@ const scaleMax = 1.2;
  */
 let zoomedArea;
 
+/**
+ * The area whose plan was last rendered.
+ * @type {Area | undefined}
+ */
+let framedArea;
+
 /** @param {string | undefined} area */
 function zoomInto(area) {
   zoomedArea = area;
@@ -41,7 +49,9 @@ function zoomInto(area) {
   show();
 }
 
-const fitButton = () => html`<button @click=${() => zoomInto(undefined)}>${say('plan.fit')}</button>`;
+/** Renders the button that zooms out, if staff have zoomed into this area. @param {string | undefined} area */
+export const fitButton = (area) =>
+  area && zoomedArea === area ? html`<button @click=${() => zoomInto(undefined)}>${say('plan.fit')}</button>` : nothing;
 
 const areaKey = () => `dlsms.area.${desk.branch}`;
 
@@ -70,7 +80,7 @@ export function areaPicker(reservations) {
       ${desk.areas.map(({ id }) => html`<option value=${id} .selected=${id === area}>${areaName(id)}</option>`)}
     </select>
     <small>${usage}</small>
-    ${area && zoomedArea === area ? fitButton() : nothing}`;
+    ${fitButton(area)}`;
 }
 
 /** @param {Reservation[]} reservations */
@@ -93,18 +103,9 @@ export function livePlan(today, reservations) {
   const now = libraryNow();
   const isAreaOpen = openPeriodsOn(today, area?.id).some(({ start, end }) => start <= +now && +now < end);
   const holders = holdersBySeat(reservations);
-  const onClick = (/** @type {MouseEvent} */ event) => {
-    onCoverPressed(event, () => zoomInto(area?.id));
-    const seat = Number(itemAt(event)?.dataset.seat);
-    return seat && openSeat(seat, reservations);
-  };
+  const seats = branchSeats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen));
   return html`
-    <div class="live-plan" @click=${onClick} @keydown=${moveFocus}>
-      ${planView(
-        branchSeats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)),
-        [],
-        area,
-      )}</div>
+    ${planFrame(area, seats, [], (seat) => openSeat(seat, reservations))}
     <p class="plan-key small" aria-hidden="true">${
       /** @type {const} */ (['free', 'short', 'taken', 'expected', 'reported', 'closed']).map(
         (kind) => html`<span><i class="seat ${kind}"></i>${say(`today.key-${kind}`)}</span>`,
@@ -113,10 +114,28 @@ export function livePlan(today, reservations) {
 }
 
 /**
+ * Renders an area's plan. The page must call {@link fitPlan} after each render.
+ * @param {Area | undefined} area
+ * @param {Shown[]} seats in the order of `branchSeats`
+ * @param {Shown[]} pressedSeats
+ * @param {(seat: number) => unknown} onPress
+ */
+export function planFrame(area, seats, pressedSeats, onPress) {
+  framedArea = area;
+  const onClick = (/** @type {MouseEvent} */ event) => {
+    onCoverPressed(event, () => zoomInto(area?.id));
+    const seat = Number(itemAt(event)?.dataset.seat);
+    return seat && onPress(seat);
+  };
+  return html`
+    <div class="live-plan" @click=${onClick} @keydown=${moveFocus}>${planView(seats, pressedSeats, area)}</div>`;
+}
+
+/**
  * @param {Seat} seat
  * @param {Reservation | undefined} holder
  * @param {boolean} isAreaOpen
- * @returns {import('../../shared/ui/seat-plan.js').Shown}
+ * @returns {Shown}
  */
 function shownSeat(seat, holder, isAreaOpen) {
   const from = libraryNow();
@@ -171,7 +190,7 @@ let lastLayout = [];
 /** Positions the seats, and scales the plan to the space that it has. */
 export function fitPlan() {
   const frame = /** @type {HTMLElement | null} */ (document.querySelector('.live-plan'));
-  const area = shownArea();
+  const area = framedArea;
   if (!frame) {
     return;
   }

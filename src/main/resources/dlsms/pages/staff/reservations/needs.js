@@ -1,4 +1,4 @@
-/** Lists the items that need the desk staff's attention: seat reports, approvals, offline screens and loans. */
+/** Lists what needs the desk staff's attention: seat reports, seats to clear, approvals, offline screens and loans. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
@@ -11,6 +11,7 @@ import { reasonField } from '../common/components.js';
 import { areaName, attempt, desk, dismissDialog, loadOptional, sayOfSeat, seatNameOf } from '../common/desk.js';
 import { withSeats } from '../common/view-state.js';
 import { approvalItems } from './approvals.js';
+import { clearingItems } from './clearing.js';
 import { dayAndTime, openReservation } from './reservation.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
@@ -42,6 +43,7 @@ function allItems(reservations) {
     ),
     ...reportedSeats.map((seat) => reportItem(seat, reservations)),
     ...unresolvedReportItems(reportedSeats, reservations),
+    ...clearingItems(),
     ...approvalItems(),
     ...awaitingNumber.map((each) =>
       linkItem(

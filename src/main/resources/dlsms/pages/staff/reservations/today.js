@@ -46,6 +46,7 @@ import { closedNotice, invalidateOpenTimes, loadOpenTimes, useOpenTimes } from '
 import { loadPublicNotices, publicNoticesCard } from './public-notices.js';
 import { checkIn, openReservation } from './reservation.js';
 import { branchRooms, loadWeek, roomPicker, weekGrid } from './room-week.js';
+import { storedRound } from './round-draft.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
@@ -187,9 +188,10 @@ function dayView() {
     : html`
     <div class="work">
       <div class="todo" @focusin=${keepFocus}>${attentionCard(state.current)}
-        <section class="card right-now"><h2>${say(
-          'today.right-now',
-        )}</h2>${dueList()}${breakList()}${waitlistSection()}</section>
+        <section class="card right-now">
+          <div class="row"><h2 class="grow">${say('today.right-now')}</h2>
+            <a class="button to-round" href="#round">${say(storedRound() ? 'round.continue' : 'round.start')}</a></div>
+          ${dueList()}${breakList()}${waitlistSection()}</section>
         ${publicNoticesCard()}</div>
       <section class="day-sheet" aria-label=${say('today.seats')}>
         <div class="row views">${isPlanShown() ? areaPicker(state.current) : nothing}<span class="grow"></span>

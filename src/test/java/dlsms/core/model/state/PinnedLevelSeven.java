@@ -59,7 +59,10 @@ final class PinnedLevelSeven {
                 quietWindowSeat()
                         .with(ReservationDetails.DEFAULT.with(Stay.SINGLE_RESERVATION.with(
                                 new Stay.UndoableMove(new ReservationId(69), PinnedState.time(2))))),
-                userWithGroupsAndBlock());
+                userWithGroupsAndBlock(),
+                quietWindowSeat()
+                        .with(ReservationDetails.DEFAULT.with(
+                                new ReservationDetails.EmptyReport(PinnedState.time(1), true, true))));
     }
 
     private static WaitlistEntry markedEntry(WaitlistMark mark) {
