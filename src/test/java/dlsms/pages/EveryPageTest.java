@@ -114,7 +114,7 @@ class EveryPageTest {
         drawTwoDaysLater();
         node.setSessionCookie(browser, librarian, Role.STAFF);
         crawler.crawl("staff-charts", node.uri("/staff#reports"), "#content svg");
-        for (String tab : List.of("no-shows", "annual", "figures")) {
+        for (String tab : List.of("demand", "no-shows", "annual", "figures")) {
             crawler.crawl("staff-reports-" + tab, node.uri("/staff#reports/" + tab), ".report section");
         }
         assertNoFaults(crawler, 100);

@@ -8,7 +8,7 @@ test('the charts start their weeks on the first weekday of the library', () => {
   const week = [1, 3, 7].map((weekday) => ({ weekday, hour: 9, past_open_minutes: 60, used_minutes: 30 }));
   const days = dailyTotals({ first_day: '2027-01-01', last_day: '2027-01-16', days: [] });
   const starts = () => [
-    weekGrid(week).rows.map((row) => row.weekday),
+    weekGrid(week, () => 1).rows.map((row) => row.weekday),
     dayScale(days).labelled.map((at) => days[at].day),
   ];
 

@@ -2,6 +2,7 @@ package dlsms.core.model;
 
 import dlsms.core.model.value.Figure;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +18,13 @@ public record DayTotals(Scope area, LocalDate day, SortedMap<Figure, SortedMap<I
     /** Passes all amounts to the tally. */
     public void addTo(Tally tally) {
         figures.forEach((figure, series) -> series.forEach((key, amount) -> tally.add(day, figure, key, amount)));
+    }
+
+    /** Returns the sum of a figure over all its keys. */
+    public int sum(Figure figure) {
+        return figures.getOrDefault(figure, Collections.emptySortedMap()).values().stream()
+                .mapToInt(Long::intValue)
+                .sum();
     }
 
     /** Accumulates totals by area and day. Confined to one thread. */

@@ -90,6 +90,7 @@ import dlsms.core.rules.settings.Preconditions;
 import dlsms.core.rules.settings.TimeRules;
 import dlsms.core.rules.waitlist.OfferChecks;
 import dlsms.core.rules.waitlist.OfferDeadlines;
+import dlsms.core.rules.waitlist.SpanOffers;
 import dlsms.core.rules.waitlist.UnsatisfiableWaitlistEntries;
 import dlsms.core.rules.waitlist.WaitlistRules;
 import java.time.Instant;
@@ -343,6 +344,14 @@ public final class LibraryRules {
     /** Returns empty if offers have no deadline under these rules. */
     public static Optional<Integer> minutesToAnswerOffer(BookingRules rules) {
         return OfferDeadlines.minutesToAnswer(rules);
+    }
+
+    /** Returns the areas with a seat that the waitlist entry asks for. */
+    public static List<Scope> wantedAreas(LibraryState state, WaitlistEntry entry) {
+        return state.seatIndex()
+                .firstOfEachArea(SpanOffers.seatNumbers(state, entry))
+                .map(Scope::of)
+                .toList();
     }
 
     /** Returns whether closures and rules let the waitlist entry get an offer. */

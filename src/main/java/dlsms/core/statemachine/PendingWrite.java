@@ -136,6 +136,17 @@ final class PendingWrite {
                 : Optional.ofNullable(pastReservations.get(id)).or(() -> records.past(id));
     }
 
+    /** Finds a user's newest past reservations as if this batch had already been written to disk. */
+    List<Reservation> findPastReservationsOf(UserId user, int max, LibraryRecords records) {
+        SortedMap<ReservationId, Reservation> found = new TreeMap<>();
+        records.pastOf(user, max + deletedIds.size()).forEach(stored -> found.put(stored.id(), stored));
+        pastReservations.values().stream()
+                .filter(unwritten -> unwritten.user().equals(user))
+                .forEach(unwritten -> found.put(unwritten.id(), unwritten));
+        found.keySet().removeIf(deletedIds::contains);
+        return found.reversed().values().stream().limit(max).toList();
+    }
+
     /** Returns the batch to write to disk. */
     StateChange toStateChange(
             AppliedState appliedState,

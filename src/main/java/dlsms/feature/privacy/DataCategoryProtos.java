@@ -140,9 +140,10 @@ final class DataCategoryProtos {
         add(
                 "waitlist",
                 "waitlist entries: the wanted place and time, and the offered seat",
-                "to offer free seats in turn",
+                "to offer free seats in turn, and to count the requests that got no seat",
                 "the person",
-                "until the entry is removed or replaced" + nameRetentionClause("the wait is over"));
+                "until the entry is removed or replaced" + nameRetentionClause("the wait is over")
+                        + "; the area and period of an unmet request remain in totals without names");
         if (inventory.has(BookingRule.DAILY_DRAW)
                 || inventory.anyUserMatches(
                         user -> !user.details().history().drawPriority().equals(DrawPriority.NONE))) {

@@ -53,6 +53,7 @@ public final class BranchReport {
     private final Map<String, Area> areas = new TreeMap<>(SearchText.NATURAL_ORDER);
     private final SortedMap<LocalDate, SeatMinutes> minutesByDay = new TreeMap<>();
     private final Attendance attendance = new Attendance();
+    private final DemandFigures demand = new DemandFigures();
     private final ConcurrentSeatCounter seatsInUse;
     private final BitSet countedReservationIds = new BitSet();
     private final Set<SeatId> seatsReservedBeforeUpgrade = new HashSet<>();
@@ -242,9 +243,9 @@ public final class BranchReport {
     void add(DayTotals totals) {
         String name = totals.area().area();
         if (includes(name, totals.day())) {
-            int before = area(name).reservations();
+            demand.add(totals);
+            anonymousCount += totals.sum(Figure.RESERVATIONS);
             totals.addTo(tallyFor(name));
-            anonymousCount += area(name).reservations() - before;
         }
     }
 
@@ -262,7 +263,8 @@ public final class BranchReport {
     /** Returns a tally that ignores days outside the report's period. */
     private DayTotals.Tally tallyFor(String area) {
         return (day, figure, key, amount) -> {
-            if (includes(area, day)) {
+            // Requests for any area must not add an area without a name.
+            if (figure != Figure.UNMET_REQUESTS && includes(area, day)) {
                 add(area(area), day, figure, key, amount);
             }
         };
@@ -278,8 +280,7 @@ public final class BranchReport {
             }
             case PROVEN -> area.provenCheckIns.merge(key, amount, Long::sum);
             case WAITS -> area.waitHistogram.merge(key, amount, Long::sum);
-            case ROUNDS, ROUND_SEATS, ROUND_CHECKED_IN, ROUND_EMPTY, ROUND_UNRESERVED ->
-                area.sums.merge(figure, amount, Long::sum);
+            case ROUNDS, ROUND_SEATS, ROUND_CHECKED_IN, ROUND_EMPTY, ROUND_UNRESERVED, UNMET_REQUESTS -> {}
             case LATE_CHECK_INS -> attendance.addLateCheckIns(key, amount);
             case FREED_SECONDS -> attendance.addFreedSeconds(key, amount);
             case RESERVED_MINUTES -> {
@@ -408,6 +409,10 @@ public final class BranchReport {
 
     public Attendance attendance() {
         return attendance;
+    }
+
+    DemandFigures demand() {
+        return demand;
     }
 
     /** Returns the areas, ordered by name. */

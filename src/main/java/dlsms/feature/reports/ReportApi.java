@@ -21,6 +21,8 @@ import dlsms.wire.v1.HourReport;
 import dlsms.wire.v1.LoanPlace;
 import dlsms.wire.v1.LoanReport;
 import dlsms.wire.v1.ReportServiceGrpc;
+import dlsms.wire.v1.RoundReport;
+import dlsms.wire.v1.UnmetDemandReport;
 import dlsms.wire.v1.UseSummary;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -51,6 +53,9 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
             case AREAS -> ReportTable.AREAS;
             case MONTHS -> ReportTable.MONTHS;
             case LOANS -> ReportTable.LOANS;
+            case ROUNDS -> ReportTable.ROUNDS;
+            case UNMET_AREAS -> ReportTable.UNMET_AREAS;
+            case UNMET_HOURS -> ReportTable.UNMET_HOURS;
             case HOURS, TABLE_UNSPECIFIED, UNRECOGNIZED -> ReportTable.HOURS;
         };
         Replies.send(to, incoming -> {
@@ -79,6 +84,9 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .addAllAreas(report.areas().stream().map(ReportApi::toProto).toList())
                 .addAllMonths(report.months().stream().map(ReportApi::toProto).toList())
                 .addAllLoans(report.loans().stream().map(ReportApi::toProto).toList())
+                .addAllRounds(report.rounds().stream().map(ReportApi::toProto).toList())
+                .addAllUnmetDemand(
+                        report.unmetDemand().stream().map(ReportApi::toProto).toList())
                 .setSummary(toProto(report.summary()))
                 .setNamelessReservations(report.figures().anonymousCount())
                 .setIncomplete(report.isIncomplete());
@@ -145,6 +153,31 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                         .setLentMinutes(minutes.lent())
                         .setReservedMinutes(minutes.reserved())
                         .setUsedMinutes(minutes.used())));
+        return message.build();
+    }
+
+    private static RoundReport toProto(RoundCounts counts) {
+        return RoundReport.newBuilder()
+                .setArea(counts.area())
+                .setRounds(counts.rounds())
+                .setSeats(counts.seats())
+                .setCheckedInSeats(counts.checkedIn())
+                .setEmptySeats(counts.empty())
+                .setUnreservedSeats(counts.unreserved())
+                .build();
+    }
+
+    private static UnmetDemandReport toProto(UnmetDemand demand) {
+        var message = UnmetDemandReport.newBuilder()
+                .setArea(demand.area())
+                .setRequests(demand.requests())
+                .setPeakRequests(demand.peak())
+                .setAdditionalSeats(demand.additionalSeats());
+        demand.requestsByHour()
+                .forEach((hour, requests) -> message.addHoursBuilder()
+                        .setWeekday(hour.day().getValue())
+                        .setHour(hour.hour())
+                        .setRequests(requests));
         return message.build();
     }
 

@@ -131,6 +131,49 @@ public enum ReportTable {
                             each.outOfOrderCount(),
                             each.overdueKeyCount()));
         }
+    },
+
+    /** A row for each area that had a round. */
+    ROUNDS("area", "rounds", "seats", "checked_in_seats", "empty_seats", "unreserved_seats") {
+        @Override
+        Stream<List<String>> rows(Report report, Language language) {
+            return report.rounds().stream()
+                    .map(each -> row(
+                            Stream.of(report.areaName(each.area(), language)),
+                            each.rounds(),
+                            each.seats(),
+                            each.checkedIn(),
+                            each.empty(),
+                            each.unreserved()));
+        }
+    },
+
+    /** A row for each area with requests that got no seat. */
+    UNMET_AREAS("area", "requests", "peak_requests", "additional_seats") {
+        @Override
+        Stream<List<String>> rows(Report report, Language language) {
+            return report.unmetDemand().stream()
+                    .map(each -> row(
+                            Stream.of(report.areaName(each.area(), language)),
+                            each.requests(),
+                            each.peak(),
+                            each.additionalSeats()));
+        }
+    },
+
+    /** A row for each hour of each weekday with requests that got no seat, by area. */
+    UNMET_HOURS("area", "weekday", "hour", "requests") {
+        @Override
+        Stream<List<String>> rows(Report report, Language language) {
+            return report.unmetDemand().stream()
+                    .flatMap(each -> report.inWeekOrder(each.requestsByHour().keySet()).stream()
+                            .map(hour -> row(
+                                    Stream.of(
+                                            report.areaName(each.area(), language),
+                                            hour.day().name()),
+                                    hour.hour(),
+                                    each.requestsByHour().get(hour))));
+        }
     };
 
     private final List<String> header;

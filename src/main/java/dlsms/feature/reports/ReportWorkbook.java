@@ -11,10 +11,12 @@ import dlsms.integration.sheet.PrintableSheet.Cell;
 import dlsms.integration.sheet.PrintableSheet.Figure;
 import dlsms.integration.sheet.PrintableSheet.Format;
 import dlsms.integration.sheet.PrintableSheet.Text;
+import dlsms.service.SearchText;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.TextStyle;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +60,9 @@ final class ReportWorkbook {
             case AREAS -> areas();
             case MONTHS -> months();
             case LOANS -> loans();
+            case ROUNDS -> rounds();
+            case UNMET_AREAS -> unmetAreas();
+            case UNMET_HOURS -> unmetHours();
         };
         return sheet.toXlsx();
     }
@@ -89,22 +94,19 @@ final class ReportWorkbook {
             }
         }
         List<List<Cell>> rows = new ArrayList<>();
-        report.areasByName(language).forEach(area -> rows.add(row(columns, List.of(area), name(area))));
+        byName(report.areas(), Area::name).forEach(area -> rows.add(row(columns, List.of(area), name(area))));
         rows.add(row(columns, report.areas(), text("report.total")));
         return periodSheet("report.all-figures", header(columns, "staff.area"), rows);
     }
 
     private PrintableSheet hours() {
         List<Column<AreaHour>> columns = seatHours(AreaHour::minutes);
-        List<AreaHour> hours = report.areasByName(language).stream()
+        List<AreaHour> hours = byName(report.areas(), Area::name).stream()
                 .flatMap(area -> report.hoursOf(area).stream().map(hour -> new AreaHour(area, hour)))
                 .toList();
         List<List<Cell>> rows = new ArrayList<>();
         for (AreaHour each : hours) {
-            var weekday =
-                    new Text(each.hour().day().getDisplayName(TextStyle.FULL_STANDALONE, language.formatLocale()));
-            Cell start = time(Optional.of(Duration.ofHours(each.hour().hour())));
-            rows.add(row(columns, List.of(each), name(each.area()), weekday, start));
+            rows.add(row(columns, List.of(each), name(each.area()), weekday(each.hour()), start(each.hour())));
         }
         rows.add(row(columns, hours, text("report.total"), new Text(""), time(Optional.empty())));
         List<String> header = header(columns, "staff.area", "report.day", "staff.time");
@@ -164,11 +166,80 @@ final class ReportWorkbook {
         return new PrintableSheet(title("report.lent-now"), today, header(columns, "report.lent-kind"), rows, "");
     }
 
+    private PrintableSheet rounds() {
+        List<Column<RoundCounts>> columns = List.of(
+                count("report.rounds-count", RoundCounts::rounds),
+                count("report.rounds-seats", RoundCounts::seats),
+                count("report.rounds-checked-in", RoundCounts::checkedIn),
+                count("report.rounds-found-empty", RoundCounts::empty),
+                rate("report.rounds-empty", RoundCounts::empty, RoundCounts::checkedIn),
+                count("report.rounds-unreserved", RoundCounts::unreserved),
+                rate("report.rounds-occupied", RoundCounts::occupied, RoundCounts::seats));
+        List<List<Cell>> rows = new ArrayList<>();
+        byName(report.rounds(), RoundCounts::area)
+                .forEach(each ->
+                        rows.add(row(columns, List.of(each), new Text(report.areaName(each.area(), language)))));
+        rows.add(row(columns, report.rounds(), text("report.total")));
+        return new PrintableSheet(
+                title("report.rounds"), period(), header(columns, "staff.area"), rows, say("report.rounds-method"));
+    }
+
+    private PrintableSheet unmetAreas() {
+        List<Column<UnmetDemand>> columns = List.of(
+                count("report.unmet-requests", UnmetDemand::requests),
+                // The areas may have had their peaks at different times, so these have no sum.
+                new Column<>(
+                        say("report.unmet-peak"),
+                        areas -> areas.size() == 1
+                                ? integer(areas.getFirst().peak())
+                                : new Figure(Optional.empty(), Format.INTEGER)),
+                count("report.unmet-seats", UnmetDemand::additionalSeats));
+        List<List<Cell>> rows = new ArrayList<>();
+        byName(report.unmetDemand(), UnmetDemand::area)
+                .forEach(each -> rows.add(row(columns, List.of(each), name(each))));
+        rows.add(row(columns, report.unmetDemand(), text("report.total")));
+        return new PrintableSheet(title("report.unmet"), period(), header(columns, "staff.area"), rows, unmetNote());
+    }
+
+    private PrintableSheet unmetHours() {
+        List<List<Cell>> rows = new ArrayList<>();
+        for (UnmetDemand each : byName(report.unmetDemand(), UnmetDemand::area)) {
+            for (BranchReport.Hour hour :
+                    report.inWeekOrder(each.requestsByHour().keySet())) {
+                rows.add(List.of(
+                        name(each),
+                        weekday(hour),
+                        start(hour),
+                        integer(each.requestsByHour().get(hour))));
+            }
+        }
+        // A request counts in several hours, so the total is not the sum of the rows.
+        Cell total = integer(sum(report.unmetDemand(), UnmetDemand::requests));
+        rows.add(List.of(text("report.total"), new Text(""), time(Optional.empty()), total));
+        List<String> header = header(List.of(), "staff.area", "report.day", "staff.time", "report.unmet-requests");
+        String note = language.joinSentences(List.of(say("report.unmet-hours-method"), unmetNote()));
+        return new PrintableSheet(title("report.unmet-by-hour"), period(), header, rows, note);
+    }
+
+    private String unmetNote() {
+        return language.joinSentences(List.of(say("report.unmet-method"), say("report.unmet-left-out")));
+    }
+
+    private <R> List<R> byName(List<R> rows, Function<R, String> areaOf) {
+        return rows.stream()
+                .sorted(Comparator.comparing(
+                        row -> report.areaName(areaOf.apply(row), language), SearchText.NATURAL_ORDER))
+                .toList();
+    }
+
+    private String period() {
+        return formatter.date(report.first()) + " – " + formatter.date(report.last());
+    }
+
     private PrintableSheet periodSheet(String titleKey, List<String> header, List<List<Cell>> rows) {
-        String period = formatter.date(report.first()) + " – " + formatter.date(report.last());
         String note = language.joinSentences(
                 List.of(say("report.use-method"), report.isIncomplete() ? say("report.incomplete") : ""));
-        return new PrintableSheet(title(titleKey), period, header, rows, note);
+        return new PrintableSheet(title(titleKey), period(), header, rows, note);
     }
 
     private String title(String key) {
@@ -221,6 +292,20 @@ final class ReportWorkbook {
 
     private Cell name(Area area) {
         return new Text(report.areaName(area, language));
+    }
+
+    private Cell name(UnmetDemand demand) {
+        return demand.area().isEmpty()
+                ? text("report.unmet-any-area")
+                : new Text(report.areaName(demand.area(), language));
+    }
+
+    private Cell weekday(BranchReport.Hour hour) {
+        return new Text(hour.day().getDisplayName(TextStyle.FULL_STANDALONE, language.formatLocale()));
+    }
+
+    private static Cell start(BranchReport.Hour hour) {
+        return time(Optional.of(Duration.ofHours(hour.hour())));
     }
 
     private Cell text(String key) {

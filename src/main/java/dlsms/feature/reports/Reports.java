@@ -21,12 +21,12 @@ import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
-import dlsms.service.SearchText;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -82,6 +82,8 @@ public final class Reports {
             LocalDate last,
             BranchReport figures,
             List<Attendance.Group> groups,
+            List<RoundCounts> rounds,
+            List<UnmetDemand> unmetDemand,
             List<LoanCounts> loans,
             PlaceTable<PlaceDetails> places,
             DayOfWeek firstWeekday,
@@ -107,16 +109,14 @@ public final class Reports {
             return figures.areas();
         }
 
-        /** Returns the areas in the order of their current names. */
-        List<BranchReport.Area> areasByName(Language language) {
-            return areas().stream()
-                    .sorted(Comparator.comparing(area -> areaName(area, language), SearchText.NATURAL_ORDER))
-                    .toList();
-        }
-
         /** Returns the hours for which an area has figures, from the start of the library's week. */
         List<BranchReport.Hour> hoursOf(BranchReport.Area area) {
-            return area.hours().keySet().stream()
+            return inWeekOrder(area.hours().keySet());
+        }
+
+        /** Returns ascending hours in the order of the library's week. */
+        List<BranchReport.Hour> inWeekOrder(Collection<BranchReport.Hour> hours) {
+            return hours.stream()
                     .sorted(Comparator.comparing(hour -> hour.day().minus(firstWeekday.ordinal())))
                     .toList();
         }
@@ -126,9 +126,11 @@ public final class Reports {
         }
 
         String areaName(BranchReport.Area area, Language language) {
-            return area.name().isEmpty()
-                    ? ""
-                    : name(new Scope(branch, area.name()), language).orElse(area.name());
+            return areaName(area.name(), language);
+        }
+
+        String areaName(String area, Language language) {
+            return area.isEmpty() ? "" : name(new Scope(branch, area), language).orElse(area);
         }
 
         private Optional<String> name(Scope place, Language language) {
@@ -239,6 +241,8 @@ public final class Reports {
                 period.last(),
                 report.finish(),
                 report.attendance().countsByGroup(),
+                report.demand().rounds(),
+                report.demand().unmetDemand(period.branchHistory()::days),
                 period.input().loans(),
                 period.input().places(),
                 period.input().firstWeekday(),

@@ -4,6 +4,7 @@ import static dlsms.feature.reports.ReportedLibrary.BRANCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.http.SingleNodeTestBase;
+import dlsms.http.WebNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,6 +42,11 @@ class ReportSheetsTest extends SingleNodeTestBase {
     }
 
     private byte[] download(String query) throws IOException {
+        return download(node, firstDay, query);
+    }
+
+    /** Downloads a table for two days. */
+    static byte[] download(WebNode node, LocalDate firstDay, String query) throws IOException {
         String path =
                 BRANCH + "/report:export?first_day=" + firstDay + "&last_day=" + firstDay.plusDays(1) + "&" + query;
         try (InputStream body = node.open(node.byStaff(path)).body()) {
@@ -48,9 +54,12 @@ class ReportSheetsTest extends SingleNodeTestBase {
         }
     }
 
-    /** Returns the workbook's rows. A rate is followed by a percent sign, and other numbers are in brackets. */
     private List<String> workbook(String table, String language) throws IOException {
-        byte[] file = download("table=" + table + "&language=" + language);
+        return rowsOf(download("table=" + table + "&language=" + language));
+    }
+
+    /** Returns the workbook's rows. A rate is followed by a percent sign, and other numbers are in brackets. */
+    static List<String> rowsOf(byte[] file) throws IOException {
         try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(file), new ReadingOptions(true, false))) {
             return workbook.getFirstSheet().read().stream()
                     .map(row -> row.stream().map(ReportSheetsTest::text).collect(Collectors.joining("|")))

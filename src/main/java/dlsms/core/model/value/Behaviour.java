@@ -36,6 +36,8 @@ public enum Behaviour {
     QUOTA_ON_LONG_DAYS(Level.SEVEN),
     /** Changes of seats and opening hours, and waiting times, are recorded for reports. */
     RECORDED_AVAILABILITY(Level.SEVEN),
+    /** Waitlist entries that end without a seat are counted for reports. */
+    UNMET_REQUESTS(Level.SEVEN),
     /** A reservation that loses its seat moves to a similar one in any area of its branch, unless staff cancel all. */
     REPLACEMENT_SEATS(Level.SEVEN),
     /** A report of a broken seat has no end, and counts towards its reporter's limit while it is open. */

@@ -50,7 +50,9 @@ public enum Figure {
     /** Sums the checked-in seats where nobody sat. The key is that of {@link #ROUNDS}. */
     ROUND_EMPTY(19),
     /** Sums the free seats where somebody sat. The key is that of {@link #ROUNDS}. */
-    ROUND_UNRESERVED(20);
+    ROUND_UNRESERVED(20),
+    /** Counts the requests that got no seat. The key is their period; see {@code UnmetRequest}. */
+    UNMET_REQUESTS(21);
 
     private final int number;
 

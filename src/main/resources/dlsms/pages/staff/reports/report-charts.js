@@ -22,7 +22,7 @@ const shadeCount = 5;
 
 /**
  * Renders a report section: a question, a one-sentence answer and the supporting figures.
- * @param {'full' | 'when' | 'where' | 'who' | 'away' | 'change' | 'board' | 'lent' | 'picture'} name
+ * @param {'full' | 'when' | 'where' | 'who' | 'away' | 'change' | 'board' | 'lent' | 'picture' | 'rounds' | 'unmet'} name
  * @param {string} answer
  * @param {Drawn} content
  */
@@ -39,7 +39,7 @@ export const bar = (part, text = formatPercent(part), whole = 1) => html`
 /**
  * Renders a table whose rows have a name, a bar and further numbers.
  * @param {string} title
- * @param {string[]} columns
+ * @param {(string | Drawn)[]} columns
  * @param {[string, Drawn, ...string[]][]} rows
  */
 export const barTable = (title, columns, rows) => html`
@@ -52,22 +52,24 @@ export const barTable = (title, columns, rows) => html`
     )}</tbody></table></div>`;
 
 /**
- * Arranges the hours of a week in one row per weekday. `strength` is the occupancy relative to the busiest hour.
- * @param {Week} week
+ * Arranges the hours of a week in one row per weekday. `strength` is the value relative to the highest one.
+ * @template {{weekday: number, hour: number}} T
+ * @param {T[]} week
+ * @param {(hour: T) => number} valueOf
  */
-export function weekGrid(week) {
+export function weekGrid(week, valueOf) {
   const firstHour = Math.min(...week.map((each) => each.hour));
   const columns = Array.from(
     { length: Math.max(...week.map((each) => each.hour)) - firstHour + 1 },
     (_, at) => firstHour + at,
   );
-  const occupancyMax = Math.max(...week.map(occupancyOf)) || 1;
+  const valueMax = Math.max(...week.map(valueOf)) || 1;
   const openDays = mapWeek((_, at) => at + 1).filter((weekday) => week.some((each) => each.weekday === weekday));
   const rows = openDays.map((weekday) => ({
     weekday,
     cells: columns
       .map((hour) => week.find((each) => each.weekday === weekday && each.hour === hour))
-      .map((each) => each && { share: occupancyOf(each), strength: occupancyOf(each) / occupancyMax }),
+      .map((each) => each && { value: valueOf(each), strength: valueOf(each) / valueMax }),
   }));
   return { columns, rows };
 }
@@ -77,8 +79,20 @@ export function weekGrid(week) {
  * @param {string} title
  * @param {Week} week
  */
-export function heatMap(title, week) {
-  const { columns, rows } = weekGrid(week);
+export const heatMap = (title, week) =>
+  shadedGrid(
+    title,
+    weekGrid(week, occupancyOf),
+    (share) => html`${Math.round(share * 100)}<span class="unseen">%</span>`,
+  );
+
+/**
+ * Renders the result of `weekGrid` as a table with shaded cells.
+ * @param {string} title
+ * @param {ReturnType<typeof weekGrid>} grid
+ * @param {(value: number) => string | Drawn} format
+ */
+export function shadedGrid(title, { columns, rows }, format) {
   return html`
     <div class="scrolls" tabindex="0" role="region" aria-label=${title}><table class="heat">
       <thead><tr><th scope="col"><span class="unseen">${say('report.day')}</span></th>${columns.map(
@@ -90,8 +104,7 @@ export function heatMap(title, week) {
         ({ weekday, cells }) => html`<tr><th scope="row">${weekdayName(weekday - 1, 'short')}</th>
         ${cells.map((cell) =>
           cell
-            ? html`<td class="shade-${Math.ceil(cell.strength * shadeCount)}">${Math.round(cell.share * 100)}<span
-            class="unseen">%</span></td>`
+            ? html`<td class="shade-${Math.ceil(cell.strength * shadeCount)}">${format(cell.value)}</td>`
             : html`<td><span class="unseen">${say('report.not-open')}</span></td>`,
         )}</tr>`,
       )}</tbody></table></div>`;

@@ -120,7 +120,7 @@ function dailyChart(report, colour) {
 
 /** @param {Report} report @param {string} colour */
 function weekHeatMap(report, colour) {
-  const { columns, rows } = weekGrid(hourlyTotals(report.areas));
+  const { columns, rows } = weekGrid(hourlyTotals(report.areas), occupancyOf);
   const [left, top, rowHeight] = [margin + 48, 574, 28];
   const columnWidth = 510 / columns.length;
   const size = Math.min(12, columnWidth / 2.2);
@@ -141,7 +141,7 @@ function weekHeatMap(report, colour) {
                 0.04 + 0.46 * cell.strength,
               ),
               text(
-                String(Math.round(cell.share * 100)),
+                String(Math.round(cell.value * 100)),
                 left + (at + 0.5) * columnWidth - 1,
                 top + row * rowHeight + 17,
                 {

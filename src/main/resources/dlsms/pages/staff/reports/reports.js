@@ -12,6 +12,7 @@ import { proofMethods } from '../reservations/reservation.js';
 import { occupancySection, groupsSection, noShowsSection, peakTimesSection, areasSection } from './report-answers.js';
 import { whatIfSection, resetWhatIf } from './report-changes.js';
 import { bar, heatMap } from './report-charts.js';
+import { roundsSection, unmetSection } from './report-demand.js';
 import {
   dayCount,
   fullestFirst,
@@ -150,6 +151,7 @@ export const reportsPage = {
 
 const tabLinks = /** @type {const} */ ([
   ['#reports', 'report.tab-use'],
+  ['#reports/demand', 'report.tab-demand'],
   ['#reports/no-shows', 'report.tab-no-shows'],
   ['#reports/annual', 'report.tab-annual'],
   ['#reports/figures', 'report.all-figures'],
@@ -175,6 +177,10 @@ function tabContent(report, { before: previousReport, branches = [], library = {
   if (tab === '#reports/figures') {
     return figures(report);
   }
+  if (tab === '#reports/demand') {
+    return html`${roundsSection(report, downloadLinks('ROUNDS'))}
+      ${unmetSection(report, [...downloadLinks('UNMET_AREAS'), ...downloadLinks('UNMET_HOURS')])}`;
+  }
   if (!hasHistory(report)) {
     return html`<section class="card question" data-question="none"><h2>${say('report.nothing')}</h2>
       <p>${say('report.nothing-yet')}</p></section>`;
@@ -198,7 +204,7 @@ const figures = (report) => html`
     ${report.areas.length ? summary(report.areas) : nothing}${proofCounts(report.areas)}
     ${report.areas.filter((each) => each.used || each.waiters_told).map(areaDetails)}</section>`;
 
-/** @param {'HOURS' | 'AREAS' | 'MONTHS' | 'LOANS'} table */
+/** @param {'HOURS' | 'AREAS' | 'MONTHS' | 'LOANS' | 'ROUNDS' | 'UNMET_AREAS' | 'UNMET_HOURS'} table */
 const downloadLinks = (table) =>
   ['CSV', 'XLSX'].map(
     (format) => html`
