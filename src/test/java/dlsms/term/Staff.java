@@ -6,6 +6,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Actor;
 import dlsms.core.model.Groups;
 import dlsms.core.model.IssuedKey;
+import dlsms.core.model.Loan;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Picture;
@@ -103,6 +104,7 @@ final class Staff {
                 new RandomEvent("changes of accessibility", 1, this::changeAccessibility),
                 new RandomEvent("imports", 7, this::importReservation),
                 new RandomEvent("loans", 0.5, this::lend),
+                new RandomEvent("visits to lent seats", 30, this::useLentSeat),
                 new RandomEvent(
                         "changes of group",
                         0.5,
@@ -306,6 +308,19 @@ final class Staff {
                 new RuleTerms.Days(first, first.plusDays(dice.between(0, 3))),
                 0,
                 true));
+    }
+
+    /** The holder of a running loan scans its seat, and may find a stranger there. */
+    private void useLentSeat(SeededRandom dice) {
+        List<Loan> running = state.loans().loans().stream()
+                .filter(loan -> !loan.isOver(service.now()))
+                .toList();
+        dice.anyOf(running)
+                .ifPresent(loan -> service.send(
+                        Library.student(loan.user().value()),
+                        dice.chance(30)
+                                ? new LoanCommand.ReportOccupied(loan.number())
+                                : new LoanCommand.RecordUse(loan.number())));
     }
 
     /** A librarian who reserves nothing signs in and out with a second factor, and gives a program a key. */

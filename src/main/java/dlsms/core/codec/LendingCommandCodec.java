@@ -64,6 +64,8 @@ final class LendingCommandCodec {
                 target.setExtendLoan(extension);
             }
             case LoanCommand.EndLoan end -> target.setEndLoan(end.atDesk());
+            case LoanCommand.RecordUse _ -> target.setRecordUse(true);
+            case LoanCommand.ReportOccupied _ -> target.setReportOccupied(true);
         }
     }
 
@@ -106,6 +108,8 @@ final class LendingCommandCodec {
             case REMIND -> new LoanCommand.Remind(id);
             case EXTEND_LOAN -> decode(id, command.getExtendLoan());
             case END_LOAN -> new LoanCommand.EndLoan(id, command.getEndLoan());
+            case RECORD_USE -> new LoanCommand.RecordUse(id);
+            case REPORT_OCCUPIED -> new LoanCommand.ReportOccupied(id);
             case ANNOUNCE -> decode(command.getAnnounce());
             case APPLY -> decode(id, command.getApply());
             case WITHDRAW -> new AllocationCommand.Withdraw(id);
@@ -184,6 +188,8 @@ final class LendingCommandCodec {
             case LoanCommand.Remind remind -> "remind of the key of loan " + remind.loan();
             case LoanCommand.ExtendLoan extend -> "extend loan " + extend.loan();
             case LoanCommand.EndLoan end -> "end loan " + end.loan();
+            case LoanCommand.RecordUse use -> "record a use of loan " + use.loan();
+            case LoanCommand.ReportOccupied report -> "report the seat of loan " + report.loan() + " as occupied";
             case AllocationCommand.Announce announce ->
                 "announce an allocation of " + announce.terms().places().size() + " places";
             case AllocationCommand.AllocationScoped scoped -> describe(scoped) + " allocation " + scoped.allocation();

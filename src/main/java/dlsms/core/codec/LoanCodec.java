@@ -56,6 +56,7 @@ final class LoanCodec {
                 .setKey(encode(loan.key()))
                 .setToldOfEnd(loan.expiryNotified());
         term.ended().map(Micros::of).ifPresent(stored::setEnded);
+        loan.lastUse().map(Micros::of).ifPresent(stored::setLastUse);
         return stored.build();
     }
 
@@ -82,7 +83,8 @@ final class LoanCodec {
                 loan.getAllocationId(),
                 term,
                 decode(loan.getKey()),
-                loan.getToldOfEnd());
+                loan.getToldOfEnd(),
+                ValueCodec.optionalInstant(loan.hasLastUse(), loan.getLastUse()));
     }
 
     private static LoanKey decode(StoredLoan.Key key) {

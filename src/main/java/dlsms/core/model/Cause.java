@@ -321,7 +321,11 @@ public enum Cause {
     /** A deadline was postponed, because a message about it was still queued or was sent late. */
     MESSAGE_DELAYED,
     /** Staff have cleared a seat that was reported empty, and that its holder didn't return to. */
-    SEAT_CLEARED;
+    SEAT_CLEARED,
+    /** The holder of a lent seat has used it for the first time that day. */
+    LOAN_USED,
+    /** A loan's last use was removed, because its holder's account was erased. */
+    LOAN_USE_ERASED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

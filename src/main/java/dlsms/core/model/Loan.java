@@ -13,9 +13,23 @@ import java.util.Optional;
  * @param user the holder, or {@link LoanRecord#ANONYMOUS_USER} once the retention period for names has passed
  * @param allocation the allocation that granted the place, or 0 if staff lent it directly
  * @param expiryNotified true if the expiry reminder has been sent or is not needed
+ * @param lastUse when the holder first scanned the lent seat on the latest day on which they did
  */
-public record Loan(int number, int place, UserId user, int allocation, Term term, LoanKey key, boolean expiryNotified)
+public record Loan(
+        int number,
+        int place,
+        UserId user,
+        int allocation,
+        Term term,
+        LoanKey key,
+        boolean expiryNotified,
+        Optional<Instant> lastUse)
         implements LoanRecord {
+
+    /** Creates a loan whose place has not been used yet. */
+    public Loan(int number, int place, UserId user, int allocation, Term term, LoanKey key, boolean expiryNotified) {
+        this(number, place, user, allocation, term, key, expiryNotified, Optional.empty());
+    }
 
     /**
      * The duration of a loan.
@@ -56,6 +70,11 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
 
     public boolean isOver(Instant now) {
         return term.ended().isPresent() || !now.isBefore(end());
+    }
+
+    /** Returns whether the loan is running, and neither began nor was used in {@link LoanLimits#UNUSED_PERIOD}. */
+    public boolean isUnused(Instant now) {
+        return !isOver(now) && !now.isBefore(lastUse.orElse(term.slot().start()).plus(LoanLimits.UNUSED_PERIOD));
     }
 
     /** Returns the period in which the holder has the place, or empty if the loan ended before it began. */
@@ -106,21 +125,26 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
     }
 
     public Loan withPlace(int other) {
-        return new Loan(number, other, user, allocation, term, key, expiryNotified);
+        return new Loan(number, other, user, allocation, term, key, expiryNotified, lastUse);
     }
 
     public Loan with(Term next) {
-        return new Loan(number, place, user, allocation, next, key, expiryNotified);
+        return new Loan(number, place, user, allocation, next, key, expiryNotified, lastUse);
     }
 
     public Loan with(LoanKey next) {
-        return new Loan(number, place, user, allocation, term, next, expiryNotified);
+        return new Loan(number, place, user, allocation, term, next, expiryNotified, lastUse);
     }
 
     public Loan withExpiryNotified(boolean next) {
-        return new Loan(number, place, user, allocation, term, key, next);
+        return new Loan(number, place, user, allocation, term, key, next, lastUse);
     }
 
+    public Loan withLastUse(Optional<Instant> time) {
+        return new Loan(number, place, user, allocation, term, key, expiryNotified, time);
+    }
+
+    /** Returns the loan without its holder and their last use. */
     public Loan withoutUser() {
         return new Loan(number, place, ANONYMOUS_USER, allocation, term, key, expiryNotified);
     }

@@ -42,6 +42,9 @@ public final class LoanLimits {
     /** How long before the end of a loan its holder is notified. */
     public static final Duration EXPIRY_NOTICE_PERIOD = Duration.ofDays(14);
 
+    /** After this time without a use, a lent seat is listed as unused. */
+    public static final Duration UNUSED_PERIOD = Duration.ofDays(14);
+
     /** Loans and tickets are deleted this long after their end. */
     public static final Duration RETENTION = Duration.ofDays(400);
 

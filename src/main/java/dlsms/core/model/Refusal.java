@@ -351,7 +351,9 @@ public enum Refusal {
     /** The reservation has no no-show to withdraw. Reports its status. */
     NOT_A_NO_SHOW(Kind.PRECONDITION, "The reservation has no no-show: its status is %s"),
     /** The host has invited a guest too often. Reports the guest, and when the next invitation is allowed. */
-    INVITED_TOO_OFTEN(Kind.EXHAUSTED, "This person was invited too often: %s");
+    INVITED_TOO_OFTEN(Kind.EXHAUSTED, "This person was invited too often: %s"),
+    /** The loan is of a locker or a carrel that is not a seat, or it has not begun. */
+    NO_LENT_SEAT(Kind.PRECONDITION, "This loan is not for a seat, or it has not begun");
 
     private final Kind kind;
     private final String text;

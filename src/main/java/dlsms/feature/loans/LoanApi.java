@@ -30,7 +30,9 @@ import dlsms.wire.v1.ListUserLoansRequest;
 import dlsms.wire.v1.Loan;
 import dlsms.wire.v1.LoanPlace;
 import dlsms.wire.v1.LoanServiceGrpc;
+import dlsms.wire.v1.RecordLoanUseRequest;
 import dlsms.wire.v1.RemindOfKeyRequest;
+import dlsms.wire.v1.ReportLentSeatOccupiedRequest;
 import dlsms.wire.v1.SetOutOfOrderRequest;
 import dlsms.wire.v1.TakeKeyBackRequest;
 import io.grpc.stub.StreamObserver;
@@ -145,9 +147,9 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
         Page page = parsePage(request);
         Loans.Filter filter = switch (request.getFilter()) {
             case FILTER_UNSPECIFIED -> Loans.Filter.OPEN;
-            case WITHOUT_KEY, OVERDUE, ALL ->
+            case WITHOUT_KEY, OVERDUE, UNUSED, ALL ->
                 Loans.Filter.valueOf(request.getFilter().name());
-            case UNRECOGNIZED -> throw Inputs.badValue("filter", "filter is WITHOUT_KEY, OVERDUE or ALL");
+            case UNRECOGNIZED -> throw Inputs.badValue("filter", "filter is WITHOUT_KEY, OVERDUE, UNUSED or ALL");
         };
         return new Loans.Query(request.getBranch(), filter, request.getQuery(), page.afterNumber(), page.size() + 1);
     }
@@ -206,6 +208,16 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                     : Optional.of(Inputs.date("last_day", request.getLastDay()));
             return LoanProtos.of(loans.extend(incoming.call(""), request.getLoanId(), lastDay));
         });
+    }
+
+    @Override
+    public void recordLoanUse(RecordLoanUseRequest request, StreamObserver<Loan> to) {
+        Replies.send(to, incoming -> LoanProtos.of(loans.recordUse(incoming.call(""), request.getLoanId())));
+    }
+
+    @Override
+    public void reportLentSeatOccupied(ReportLentSeatOccupiedRequest request, StreamObserver<Loan> to) {
+        Replies.send(to, incoming -> LoanProtos.of(loans.reportOccupied(incoming.call(""), request.getLoanId())));
     }
 
     @Override

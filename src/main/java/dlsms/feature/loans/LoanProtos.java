@@ -51,6 +51,7 @@ public final class LoanProtos {
                 .setAwaitsKey(view.awaitsKey());
         view.holder().ifPresent(user -> message.setStudentId(user.studentId()).setUserName(user.name()));
         term.ended().map(Convert::timestamp).ifPresent(message::setEndedTime);
+        loan.lastUse().map(Convert::timestamp).ifPresent(message::setLastUseTime);
         if (term.canBeExtended() && !loan.isOver(view.now()) || view.canExtendLate()) {
             message.setExtendUntilDay(term.lastExtensionDay().toString())
                     .setExtendFromTime(Convert.timestamp(loan.end().minus(LoanLimits.EXTENSION_WINDOW)));

@@ -75,13 +75,17 @@ public final class Loans {
         OPEN,
         WITHOUT_KEY,
         OVERDUE,
+        UNUSED,
         ALL;
 
-        boolean matches(Loan loan, Instant now) {
+        boolean matches(LoanBook book, Loan loan, Instant now) {
             return switch (this) {
                 case OPEN -> loan.isOpen(now);
                 case WITHOUT_KEY -> !loan.isOver(now) && !loan.key().isOut();
                 case OVERDUE -> loan.isOverdue(now);
+                case UNUSED ->
+                    loan.isUnused(now)
+                            && book.place(loan.place()).flatMap(LoanPlace::seat).isPresent();
                 case ALL -> true;
             };
         }
@@ -196,6 +200,14 @@ public final class Loans {
         return write(call, new LoanCommand.EndLoan(loan, isAtDesk));
     }
 
+    public LoanView recordUse(Call call, int loan) {
+        return write(call, new LoanCommand.RecordUse(loan));
+    }
+
+    public LoanView reportOccupied(Call call, int loan) {
+        return write(call, new LoanCommand.ReportOccupied(loan));
+    }
+
     private LoanView write(Call call, LoanCommand command) {
         Loan loan = gateway.change(call, command, Loan.class);
         return gateway.read(call.withLocalRead(), state -> LoanView.of(state, loan, gateway.now()));
@@ -210,7 +222,7 @@ public final class Loans {
                 query.branch(),
                 (state, name) -> state.loans().loans().stream()
                         .filter(loan ->
-                                loan.number() > query.after() && query.filter().matches(loan, now))
+                                loan.number() > query.after() && query.filter().matches(state.loans(), loan, now))
                         .map(loan -> LoanView.of(state, loan, now))
                         .filter(view -> view.place().branch().equals(name))
                         .filter(view -> search.matches(

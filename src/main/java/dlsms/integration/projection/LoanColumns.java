@@ -63,7 +63,8 @@ final class LoanColumns {
             text("key_state", loan -> loan.key().state().name()),
             text("key_name", loan -> loan.key().name()),
             flag("is_code", loan -> loan.key().isCode()),
-            optionalTime("reminded_at", loan -> loan.key().reminders().stream().max(Instant::compareTo)));
+            optionalTime("reminded_at", loan -> loan.key().reminders().stream().max(Instant::compareTo)),
+            optionalTime("last_used_at", Loan::lastUse).auditedOnlyIfSet());
 
     static final List<RecordColumn<Application>> APPLICATION = List.of(
             new RecordColumn<>("user_id", each -> each.owner().map(UserId::value)),

@@ -152,7 +152,7 @@ FROM projection.allocations WHERE epoch = (SELECT epoch FROM projection.position
 
 CREATE OR REPLACE VIEW public.loans AS
 SELECT id, user_id, place_id, allocation_id, first_day::date, last_day::date, ended_at, extended, key_state, key_name,
-       is_code, reminded_at
+       is_code, reminded_at, last_used_at
 FROM projection.loans WHERE epoch = (SELECT epoch FROM projection.position);
 
 CREATE OR REPLACE VIEW public.applications AS

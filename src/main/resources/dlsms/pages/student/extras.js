@@ -1,6 +1,7 @@
 /** The views that `state/on-demand.js` loads. `src/main/bundle` gives them their own script and style sheet. */
 
 export { subscription } from './account/subscription.js';
+export { lentDesk } from './loans/lent-desk.js';
 export { loansPage } from './loans/loans.js';
 export { emailPrompt, emailSettings } from './messages/email-address.js';
 export { scanTab as scanPage } from './presence/scan.js';

@@ -139,7 +139,10 @@ public final class LendingGenerator implements CommandGenerator {
     }
 
     private GeneratedCommand loanCommand(LoanBook book, Instant now) {
-        int kind = random.nextInt(14);
+        int kind = random.nextInt(16);
+        if (kind >= 14) {
+            return seatUse(book, now);
+        }
         if (kind >= 12) {
             return staff(new ImportLoans(Stream.generate(() -> importItem(book, now))
                     .limit(random.nextInt(1, 3))
@@ -166,6 +169,31 @@ public final class LendingGenerator implements CommandGenerator {
             case 9 -> staff(new EndLoan(loan, random.nextBoolean()));
             case 10 -> staff(book.loan(loan).map(LendingGenerator::renewal).orElse(new Remind(loan)));
             default -> by(holder, new EndLoan(loan, false));
+        };
+    }
+
+    /** Prefers the running loans of seats, because all other loans are refused. Lends a seat if there is none. */
+    private GeneratedCommand seatUse(LoanBook book, Instant now) {
+        List<Loan> running = book.loans().stream()
+                .filter(loan -> loan.heldPeriod()
+                                .filter(held -> held.contains(now))
+                                .isPresent()
+                        && book.place(loan.place()).flatMap(LoanPlace::seat).isPresent())
+                .toList();
+        if (running.isEmpty()) {
+            return staff(new Lend(
+                    LendingFixture.SEAT_PLACE + random.nextInt(2),
+                    student(),
+                    LendingFixture.days(now, 0, 20),
+                    30,
+                    true));
+        }
+        Loan loan = pick(running);
+        int number = random.nextInt(5) == 0 ? loan(book, now) : loan.number();
+        return switch (random.nextInt(8)) {
+            case 0 -> staff(new LibraryCommand.EraseUser(loan.user()));
+            case 1, 2, 3 -> by(Library.student(loan.user().value()), new LoanCommand.ReportOccupied(number));
+            default -> by(Library.student(loan.user().value()), new LoanCommand.RecordUse(number));
         };
     }
 

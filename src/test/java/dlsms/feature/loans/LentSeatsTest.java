@@ -2,6 +2,7 @@ package dlsms.feature.loans;
 
 import static dlsms.feature.loans.AllocationFixture.objects;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
@@ -26,6 +27,7 @@ class LentSeatsTest {
 
     private static final String BRANCH = "/v1/branches/" + StudentFixture.BRANCH;
     private static final int SEAT = StudentFixture.FIRST_SEAT;
+    private static final int HER_SEAT = SEAT + 3;
 
     private AllocationFixture term;
     private LocalDate today;
@@ -134,14 +136,78 @@ class LentSeatsTest {
             alice.check("lent-seat");
             alice.open("/s/" + SEAT);
             browser.await(".desk .state", "On loan until");
+            holderScansHerDesk(alice);
 
             browser.tell("Network.clearBrowserCookies", Map.of());
             Librarian.signIn(alice.node, browser);
             staffSeeLoans(alice);
+            staffSeeTheHoldersScanAndReport(alice);
 
             alice.open("/hall?branch=" + StudentFixture.BRANCH);
             browser.pressText("Show free seats");
-            browser.await(".area", "1 on loan");
+            browser.await(".area", "2 on loan");
+        }
+    }
+
+    private void holderScansHerDesk(StudentFixture alice) {
+        Browser browser = alice.browser;
+        term.staff(BRANCH + "/loanPlaces", "{'kind':'SEAT','seat_ids':[%d]}".formatted(HER_SEAT));
+        lend(6, "S2021001", 0, 10);
+
+        alice.open("/s/" + HER_SEAT);
+        browser.await(".desk .state", "This is your desk");
+        await().until(() -> term.loan(1).has("last_use_time"));
+        assertThat(browser.text()).doesNotContain("nearest free seat");
+        alice.check("own-lent-desk");
+        browser.pressText("Someone is in my seat");
+        browser.await(".desk .alert", "Staff can see that someone is in your seat");
+        alice.check("own-lent-desk-reported");
+
+        alice.changeSeat(
+                HER_SEAT,
+                "{\"closing\":{\"start_time\":\"%s\",\"end_time\":\"%s\",\"reason\":\"New lamp\"}}"
+                        .formatted(alice.node.testNode.clock.now().minusSeconds(60), today.plusDays(2) + "T00:00:00Z"));
+        browser.await(".desk .state.closed", "losed until");
+        browser.await(".desk", "New lamp");
+        alice.changeSeat(HER_SEAT, "{\"closing\":{}}");
+
+        alice.open("/#me");
+        browser.press(".my-data summary");
+        browser.press("[data-list=loans] summary");
+        browser.await("[data-list=loans]", "last used");
+    }
+
+    private void staffSeeTheHoldersScanAndReport(StudentFixture at) {
+        Browser browser = at.browser;
+        browser.resize(1366, 768);
+        at.open("/staff#today");
+        browser.await("li.report", "Occupied");
+        browser.await("li.report", "The desk is on loan");
+        at.check("lent-desk-needs-you");
+        at.open("/staff#loans");
+        browser.await("[data-holder=S2021001] .last-use", ", 20");
+        browser.await("[data-holder=S2021002] .last-use", "No scan yet");
+        at.check("lent-desk-last-use");
+        browser.press("[data-filter=UNUSED]");
+        browser.await(".list-end", "No loans found");
+    }
+
+    @Test
+    void staffFindTheSeatsThatTheirHoldersDoNotUse(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.withSampleData(folder)) {
+            lendSeats(node);
+            String used = lend(1, "S2021001", 11, 60);
+            String unused = lend(2, "S2021004", 11, 60);
+            lend(3, "S2021005", 0, 60);
+            assertThat(term.by(1, used + ":recordUse", "{}").toString()).contains("NO_LENT_SEAT");
+            term.later(Duration.ofDays(30));
+            assertThat(term.by(1, unused + ":recordUse", "{}").toString()).contains("NOT_ALLOWED");
+
+            term.by(1, used + ":recordUse", "{}");
+
+            assertThat(objects(term.staffReads(BRANCH + "/loans?filter=UNUSED"), "loans"))
+                    .map(loan -> "/v1/loans/" + loan.get("id"))
+                    .containsExactly(unused);
         }
     }
 
@@ -149,8 +215,8 @@ class LentSeatsTest {
         Browser browser = at.browser;
         browser.set(".menu select.branch", "Engineering Library");
         browser.await(".line[data-seat='" + SEAT + "'] .block.lent", "On loan until");
-        browser.await("main", "1 on loan");
-        assertThat(browser.texts(".block.blocked")).hasSize(1);
+        browser.await("main", "2 on loan");
+        assertThat(browser.texts(".block.blocked")).hasSize(2);
         browser.ask("document.querySelector('.block.lent').scrollIntoView({ block: 'center' })");
         at.check("lent-today");
         at.open("/staff#seats");
@@ -163,7 +229,7 @@ class LentSeatsTest {
         browser.await(".sat .then", "on loan or set aside");
         browser.keys(Keys.ESCAPE);
         at.open("/staff#reports/figures");
-        browser.await("[data-question=lent]", "Places on loan today: 1 of 5. Overdue keys: 0.");
+        browser.await("[data-question=lent]", "Places on loan today: 2 of 6. Overdue keys: 0.");
         browser.await("[data-question=lent]", "Seats on loan in this period");
         browser.ask("document.querySelector('[data-question=lent]').scrollIntoView()");
         at.check("lent-report");

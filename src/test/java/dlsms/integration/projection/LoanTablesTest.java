@@ -15,6 +15,8 @@ import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -38,11 +40,12 @@ class LoanTablesTest {
                     .containsExactly("4|0|0");
             story.drawAndMoveUp();
             story.lendDirectly();
+            lendAndUseASeat(story.term);
             survivesARebuild();
             assertThat(database.rows("SELECT left_because FROM applications ORDER BY user_id"))
                     .containsExactly("LAPSED", "GAVE_BACK", "REMOVED", "DECLINED");
-            assertThat(database.rows("SELECT user_id, key_state FROM loans ORDER BY id"))
-                    .containsExactly("2|RETURNED", "2|NOT_GIVEN", "4|LOST");
+            assertThat(database.rows("SELECT user_id, key_state, num_nonnulls(last_used_at) FROM loans ORDER BY id"))
+                    .containsExactly("2|RETURNED|0", "2|NOT_GIVEN|0", "4|LOST|0", "4|NOT_GIVEN|1");
             assertThat(story.term
                             .staffReads("/v1/users/2/personalData")
                             .get("audit_entries")
@@ -51,6 +54,13 @@ class LoanTablesTest {
                     .doesNotContain("Not enrolled");
             checkRetention(story.term);
         }
+    }
+
+    private void lendAndUseASeat(AllocationFixture term) {
+        LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
+        term.staff(AllocationFixture.AT_BRANCH + "/loanPlaces", "{'kind':'SEAT','seat_ids':[1]}");
+        String loan = "{'place_id':4,'user':'4','first_day':'%s','last_day':'%s'}".formatted(today, today.plusDays(1));
+        term.by(4, "/v1/loans/" + term.staff("/v1/loans", loan).get("id") + ":recordUse", "{}");
     }
 
     private void checkRetention(AllocationFixture term) {
@@ -65,7 +75,8 @@ class LoanTablesTest {
         survivesARebuild();
         String people = "SELECT count(*), count(user_id)"
                 + " FROM (SELECT user_id FROM loans UNION ALL SELECT user_id FROM applications) kept";
-        assertThat(database.rows(people)).containsExactly("7|0");
+        assertThat(database.rows(people)).containsExactly("8|0");
+        assertThat(database.rows("SELECT count(last_used_at) FROM loans")).containsExactly("0");
         term.later(Duration.ofDays(400));
         survivesARebuild();
         assertThat(database.rows(people)).containsExactly("0|0");

@@ -2,6 +2,8 @@ package dlsms.core.model.command;
 
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.RuleTerms;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import java.time.LocalDate;
@@ -20,6 +22,14 @@ public sealed interface LoanCommand extends LendingCommand
     /** A command about one loan. */
     sealed interface LoanScoped extends LoanCommand {
         int loan();
+    }
+
+    /** A command that says that the holder of a loan is at the lent seat. */
+    sealed interface SeatUse extends LoanScoped {
+        @Override
+        default Level requiredLevel() {
+            return Behaviour.LENT_SEAT_USE.level();
+        }
     }
 
     /** Adds loan places: lockers or carrels by label, or seats by id. Places that exist already are skipped. */
@@ -75,4 +85,10 @@ public sealed interface LoanCommand extends LendingCommand
      * @param atDesk true if the holder returns the place and its key at the desk
      */
     record EndLoan(int loan, boolean atDesk) implements LoanScoped {}
+
+    /** Records that the holder uses the lent seat today. */
+    record RecordUse(int loan) implements SeatUse {}
+
+    /** Reports that somebody else sits in the lent seat. It also counts as a use. */
+    record ReportOccupied(int loan) implements SeatUse {}
 }

@@ -55,6 +55,7 @@ final class LoanHash {
         hash.add(key.state().name()).add(key.name()).add(key.isCode());
         addTime(key.since());
         addList(key.reminders(), this::addTime);
+        loan.lastUse().ifPresent(time -> addTime(time).add("last use"));
     }
 
     private void addAllocation(Allocation allocation) {

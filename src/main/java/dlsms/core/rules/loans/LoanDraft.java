@@ -176,7 +176,7 @@ final class LoanDraft {
                                 "place", context.state().places().titleOf(place))));
     }
 
-    private Optional<Seat> seat(LoanPlace place) {
+    Optional<Seat> seat(LoanPlace place) {
         return place.seat().flatMap(context.state()::seat);
     }
 

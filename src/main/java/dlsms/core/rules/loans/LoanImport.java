@@ -163,8 +163,15 @@ final class LoanImport {
                                 LoanKey.State.OUT, importedKey.name(), importedKey.isCode(), draft.now(), List.of())))
                 .orElse(LoanKey.NONE);
         int number = before.map(Loan::number).orElse(LoanBook.nextNumber(loanBook.loans()) + addedLoanCount);
-        var after =
-                new Loan(number, place.number(), row.user(), 0, term, key, LoanRules.needsNoExpiryNotice(draft, slot));
+        var after = new Loan(
+                number,
+                place.number(),
+                row.user(),
+                0,
+                term,
+                key,
+                LoanRules.needsNoExpiryNotice(draft, slot),
+                before.filter(old -> old.user().equals(row.user())).flatMap(Loan::lastUse));
         if (before.isPresent()) {
             return draft.update(Cause.LOAN_IMPORTED, before.get(), after);
         }

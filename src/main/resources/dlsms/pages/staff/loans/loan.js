@@ -54,6 +54,17 @@ export const loanState = (loan) =>
     : enumLabel('loan', loan.state);
 
 /**
+ * Returns the day on which the holder last scanned a lent seat. Empty for other places, which have no code to scan.
+ * @param {Loan} loan @param {(day: string) => string} format
+ */
+export function lastUse(loan, format = formatDate) {
+  if (loan.last_use_time) {
+    return format(isoDate(parseTime(loan.last_use_time)));
+  }
+  return loan.place.seat_id && loan.user_name && loan.state !== 'UPCOMING' ? say('lending.no-use') : '';
+}
+
+/**
  * Returns the most likely next action for a loan at the desk.
  * @param {Loan} loan
  * @returns {Action | undefined}
@@ -119,6 +130,7 @@ export function openLoan(loan) {
         ['lending.holder', [holderName(loan), loan.student_id].filter(Boolean).join(' · ')],
         ['lending.term', formatTerm(loan)],
         ['staff.standing', loan.extended ? `${loanState(loan)} · ${say('lending.is-extended')}` : loanState(loan)],
+        ['lending.last-use', lastUse(loan)],
         ['lending.key', loan.key_time ? `${keyState(loan)} · ${formatDateTime(loan.key_time)}` : keyState(loan)],
         ['lending.reminders', loan.remind_times.map(formatDateTime).join('; ')],
         ['lending.given-by', loan.allocation_id ? allocationLink(loan.allocation_id) : say('lending.given-directly')],

@@ -6,10 +6,12 @@ import { saveTable } from '../common/components.js';
 import { loadAllPages, areaName, attempt, desk, may, branchPath } from '../common/desk.js';
 import { withPageData } from '../common/view-state.js';
 import { lendFreePlace } from './lend.js';
-import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
+import { actionButton, keyState, lastUse, loanState, nextAction, openLoan } from './loan.js';
 import { filterButtons, holderName, PagedList, placeName, table, formatTerm, enumLabel } from './loan-parts.js';
 
 /** @typedef {import('./loan.js').Loan} Loan */
+
+const filters = ['CURRENT', 'WITHOUT_KEY', 'OVERDUE', 'UNUSED', 'ALL'];
 
 /** @type {PagedList<Loan>} */
 const list = new PagedList(
@@ -30,14 +32,14 @@ export const loansPage = {
     <button id="lend" class="main" @click=${lendFreePlace}>${say('lending.lend')}</button>`,
   view: () => html`
     ${list.searchField(say('lending.find-loan'), openLoan)}
-    ${filterButtons('loans', ['CURRENT', 'WITHOUT_KEY', 'OVERDUE', 'ALL'], list.filter, (each) => list.setFilter(each))}
+    ${filterButtons('loans', filters, list.filter, (each) => list.setFilter(each))}
     ${withPageData(
       () => html`
       ${
         list.isKnown && list.items.length
           ? table(
               say('lending.loans'),
-              ['lending.holder', 'lending.place', 'lending.term', 'lending.key'],
+              ['lending.holder', 'lending.place', 'lending.term', 'lending.last-use', 'lending.key'],
               list.items.map(row),
             )
           : nothing
@@ -52,6 +54,7 @@ const row = (loan) => html`<tr data-holder=${loan.student_id}>
     <small>${loan.student_id}</small></td>
   <td>${placeName(loan.place)}<br><small>${areaName(loan.place.area)}</small></td>
   <td>${formatTerm(loan)}<br><small>${loanState(loan)}</small></td>
+  <td class="last-use">${lastUse(loan)}</td>
   <td class=${loan.overdue ? 'overdue' : nothing} data-key=${loan.key_state}>${keyState(loan)}</td>
   <td class="number">${actionButton(nextAction(loan), placeName(loan.place))}</td></tr>`;
 
@@ -71,6 +74,7 @@ const saveList = () =>
       'lending.last-day',
       'staff.standing',
       'lending.key',
+      'lending.last-use',
     ];
     saveTable('loans.csv', [
       titles.map((each) => say(each)),
@@ -84,6 +88,7 @@ const saveList = () =>
         loan.last_day,
         loanState(loan),
         keyState(loan),
+        lastUse(loan, String),
       ]),
     ]);
   });

@@ -109,7 +109,7 @@ function description(seat, report) {
 }
 
 /** @param {Seat} seat @param {Reservation[]} reservations */
-function reportItem({ id, report: openReport }, reservations) {
+function reportItem({ id, report: openReport, lent: isLent }, reservations) {
   const reservation = reservations.filter((each) => each.seat_id === id && each.seat_problem).pop();
   const button = (
     /** @type {import('../../shared/base/words.js').Text} */ action,
@@ -119,6 +119,7 @@ function reportItem({ id, report: openReport }, reservations) {
       ${say(action)}</button>`;
   return html`<li class="report">${heading(id, openReport)}${reservation ? reporterButton(reservation) : nothing}
     ${openReport && description(id, openReport)}
+    ${isLent && openReport?.kind === 'OCCUPIED' ? html`<p>${say('today.report-lent')}</p>` : nothing}
     <div class="row">${button('staff.end-report', endReport)}${button('staff.close-today', closeForToday)}</div></li>`;
 }
 

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatEnd, libraryNow } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { isRoom, seatLabel, overlaps, availability, isTaken } from '../../shared/domain/availability.js';
+import { isRoom, seatLabel, overlaps, availability, isTaken, loanPeriodAt } from '../../shared/domain/availability.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { displayWidth, seatStateText } from '../../shared/ui/seat-plan.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
@@ -21,6 +21,7 @@ import { rulesAt, watchBranch } from '../state/load.js';
 import * as mine from '../state/mine.js';
 import { rememberSeatName, locationText } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
+import { onDemand } from '../state/on-demand.js';
 import * as place from '../state/place.js';
 import { validScanProof } from '../state/proof.js';
 import { createReader } from '../state/reads.js';
@@ -69,6 +70,9 @@ export function scannedSeatPage() {
   const isHere = (/** @type {import('../state/types.js').Reservation} */ each) =>
     each.seat_id === id && overlaps(each, libraryNow(), inOneHour);
   const ownReservation = mine.reservations.find(isHere);
+  const options = () => html`
+    <fieldset ?disabled=${!!mine.cachedAt}>${seatOptions(seat, wish, read.value?.actions ?? [])}
+      ${disabledOfflineNote()}</fieldset>`;
   return html`
     <main class="reads desk">
       <small>${locationText(seat)}</small>
@@ -78,12 +82,9 @@ export function scannedSeatPage() {
       ${
         ownReservation
           ? reservationCard(ownReservation)
-          : html`
-        <fieldset ?disabled=${!!mine.cachedAt}>${seatOptions(
-          seat,
-          wish,
-          read.value?.actions ?? [],
-        )}${disabledOfflineNote()}</fieldset>`
+          : loanPeriodAt(seat, libraryNow()) && !mine.cachedAt
+            ? onDemand((views) => views.lentDesk(seat, options))
+            : options()
       }
       ${refusalSlot('main')}
       <button class="quiet" @click=${() => goToTab('seats')}>${say('desk.others')}</button>

@@ -253,6 +253,7 @@ const loanLists = (data) => [
       branchName(each.place?.branch),
       dataText(`key-${/** @type {'OUT'} */ (each.key_state)}`),
       each.key,
+      each.last_use_time && dataText('last-use', { time: formatDateTime(each.last_use_time) }),
     ),
   ]),
   listOf('applications', data.applications, (each) => [

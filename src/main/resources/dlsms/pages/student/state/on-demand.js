@@ -17,6 +17,7 @@ import { show } from './render.js';
  * @property {(wish: Wish, area: Shown[], drawTime: Date) => unknown} drawPage
  * @property {(seat: import('./types.js').Seat, wish: Wish) => unknown} nearestSeat
  * @property {(wish: Wish, view: {freeAreas: string[], wasAsked: boolean}) => unknown} otherChoices
+ * @property {(seat: import('./types.js').Seat, forOthers: () => unknown) => unknown} lentDesk
  * @property {() => unknown} loansPage
  * @property {() => unknown} scanPage
  * @property {(settings: MessageSettings) => unknown} emailPrompt

@@ -2,6 +2,7 @@ package dlsms.core.model.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.Loan;
 import dlsms.core.model.LoanRecord;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.value.StableHash;
@@ -41,7 +42,8 @@ class PinnedHashTest {
     /** Fails when a field is added to a loan record but not to {@link LoanHash}. */
     @Test
     void eachLoanRecordFieldChangesTheHash() {
-        for (LoanRecord record : PinnedState.fullLoanRecords()) {
+        for (LoanRecord pinned : PinnedState.fullLoanRecords()) {
+            LoanRecord record = pinned instanceof Loan ? PinnedLevelSeven.usedLoan() : pinned;
             assertThat(variants(record))
                     .isNotEmpty()
                     .allSatisfy(

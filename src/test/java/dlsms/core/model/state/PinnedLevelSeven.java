@@ -8,6 +8,7 @@ import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.Groups;
 import dlsms.core.model.IssuedKey;
+import dlsms.core.model.Loan;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Ownership;
 import dlsms.core.model.Reservation;
@@ -62,7 +63,18 @@ final class PinnedLevelSeven {
                 userWithGroupsAndBlock(),
                 quietWindowSeat()
                         .with(ReservationDetails.DEFAULT.with(
-                                new ReservationDetails.EmptyReport(PinnedState.time(1), true, true))));
+                                new ReservationDetails.EmptyReport(PinnedState.time(1), true, true))),
+                usedLoan());
+    }
+
+    /** Returns a loan that sets every field. */
+    static Loan usedLoan() {
+        Loan full = PinnedState.fullLoanRecords().stream()
+                .filter(Loan.class::isInstance)
+                .map(Loan.class::cast)
+                .findFirst()
+                .orElseThrow();
+        return full.withLastUse(Optional.of(PinnedState.time(2)));
     }
 
     private static WaitlistEntry markedEntry(WaitlistMark mark) {

@@ -32,6 +32,7 @@ import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
+import dlsms.core.rules.seating.ReportLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -49,7 +50,11 @@ import net.jqwik.api.Property;
 public class LendingProperties {
 
     /** The event causes that lending commands must cover. {@code LibraryProperties} covers all other causes. */
-    public static final Set<Cause> CAUSES = EnumSet.range(Cause.LOAN_PLACE_ADDED, Cause.APPLICATION_FORGOTTEN);
+    public static final Set<Cause> CAUSES = Stream.of(
+                    EnumSet.range(Cause.LOAN_PLACE_ADDED, Cause.APPLICATION_FORGOTTEN),
+                    EnumSet.of(Cause.LOAN_USED, Cause.LOAN_USE_ERASED))
+            .flatMap(Set::stream)
+            .collect(Collectors.toUnmodifiableSet());
 
     private static final int STEPS = 300;
 

@@ -1,4 +1,4 @@
-package dlsms.core.rules.administration;
+package dlsms.core.rules.seating;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Limits a user's seat reports, so that nobody can take a room out of use with false ones. Staff have no limit. */
-final class ReportLimits {
+public final class ReportLimits {
 
     /** The maximum number of a user's reports within {@link #PERIOD}, and of their open-ended reports at any time. */
-    static final int REPORTS_MAX = 3;
+    public static final int REPORTS_MAX = 3;
 
     private static final Duration PERIOD = Duration.ofDays(1);
 
@@ -58,7 +58,7 @@ final class ReportLimits {
     }
 
     /** Returns the event that takes a report off its reporter's limit, if the undo goes back to a reported seat. */
-    static Optional<LibraryEvent> uncount(RuleContext context, LibraryCommand.Undo undo) {
+    public static Optional<LibraryEvent> uncount(RuleContext context, LibraryCommand.Undo undo) {
         return context.state().reservation(undo.reservation()).flatMap(reported -> {
             User user = context.state().user(reported.user()).orElseThrow();
             List<Instant> times = new ArrayList<>(user.details().history().problemReportTimes());
