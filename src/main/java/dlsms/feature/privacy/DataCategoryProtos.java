@@ -173,8 +173,9 @@ final class DataCategoryProtos {
     private void addLoans() {
         add(
                 "loans",
-                "long loans: place, period, extension, number and state of the key, reminders",
-                "to lend lockers, carrels and seats, and to get their keys back",
+                "long loans: place, period, extension, number and state of the key, reminders,"
+                        + " the days of use of a lent seat",
+                "to lend lockers, carrels and seats, to get their keys back, and to find unused seats",
                 "the person, staff",
                 loanRetentionText("the loan's end and the key's return"));
         add(
@@ -239,9 +240,10 @@ final class DataCategoryProtos {
                 "problem_reports",
                 "reports of occupied or broken seats: the times of the person's latest ones, and the free text that"
                         + " describes a broken seat, with its author",
-                "to have seats repaired, and to limit the number of reports in a day",
+                "to have seats repaired, and to limit the number of reports",
                 "the person",
                 "the times until later reports replace them" + nameRetentionClause("")
+                        + ", but not while their report is open"
                         + "; the text while the seat has the report, or until an erasure");
         if (inventory.has(BookingRule.NO_SHOWS_USE_QUOTA)
                 || inventory.has(BookingRule.LIMITS_FOR_GUESTS)
