@@ -47,7 +47,7 @@ class StaffDemandReportsTest {
         assertThat(texts("unmet", ".bars tbody tr")).containsExactly("Hall 10 5 5", ATTIC + " 1 1 1");
         browser.await("[data-question=unmet] .small", "People who only looked are missing");
         browser.press("[data-question=unmet] summary");
-        assertThat(texts("unmet", ".heat tbody tr")).containsExactly("Mon 5 5", "Tue 5 4", "Mon 1");
+        assertThat(texts("unmet", ".heat tbody tr")).containsExactly("Mon 5 5 0", "Tue 5 4 0", "Mon 0 0 1");
         List.of("ROUNDS", "UNMET_AREAS", "UNMET_HOURS")
                 .forEach(table -> browser.find("a[href*='format=XLSX&table=" + table + "&']"));
         assertThat(browser.barriers()).isEmpty();

@@ -22,7 +22,8 @@ const shadeCount = 5;
 
 /**
  * Renders a report section: a question, a one-sentence answer and the supporting figures.
- * @param {'full' | 'when' | 'where' | 'who' | 'away' | 'change' | 'board' | 'lent' | 'picture' | 'rounds' | 'unmet'} name
+ * @param {'full' | 'when' | 'where' | 'who' | 'away' | 'change' | 'board' | 'lent' | 'picture'
+ *   | 'rounds' | 'unmet'} name
  * @param {string} answer
  * @param {Drawn} content
  */

@@ -86,7 +86,8 @@ export function unmetSection(report, downloadLinks) {
     return reportSection('unmet', say('report.unmet-none'), method);
   }
   const requestCount = sum(areas, (each) => each.requests);
-  const { weekdays, from, until } = peakTime(areas.flatMap((each) => each.hours));
+  const allHours = areas.flatMap((each) => each.hours);
+  const { weekdays, from, until } = peakTime(allHours);
   return reportSection(
     'unmet',
     sayCount('report.unmet-answer', requestCount, {
@@ -108,7 +109,8 @@ export function unmetSection(report, downloadLinks) {
     )}
     ${method}
     <details><summary>${say('report.unmet-by-hour')}</summary>
-      <p class="small">${say('report.unmet-hours-method')}</p>${areas.map(hoursOfArea)}</details>
+      <p class="small">${say('report.unmet-hours-method')}</p>
+      ${areas.map((each) => hoursOfArea(each, allHours))}</details>
     <div class="tools no-print">${downloadLinks}</div>`,
   );
 }
@@ -141,9 +143,13 @@ function peakTime(hours) {
   return { weekdays, from, until };
 }
 
-/** Renders an area's heat map, with zeros in the hours between its requests. @param {Demand} demand */
-function hoursOfArea(demand) {
-  const hours = [...new Set(demand.hours.map((each) => each.hour))];
+/**
+ * Renders an area's heat map, which has the same columns as those of the other areas.
+ * @param {Demand} demand
+ * @param {Hours} allHours
+ */
+function hoursOfArea(demand, allHours) {
+  const hours = [...new Set(allHours.map((each) => each.hour))];
   const [first, last] = [Math.min(...hours), Math.max(...hours)];
   const week = [...new Set(demand.hours.map((each) => each.weekday))].flatMap((weekday) =>
     Array.from({ length: last - first + 1 }, (_, at) => ({ weekday, hour: first + at })),
