@@ -75,6 +75,12 @@ final class ExistingReservations {
                         && entry.start().equals(visit.start()));
     }
 
+    Optional<Entry> findCompleted(int seat) {
+        return entriesBySeat.getOrDefault(seat, List.of()).stream()
+                .filter(entry -> entry.status() == Reservation.Status.COMPLETED)
+                .findFirst();
+    }
+
     boolean isSeatTaken(Visit visit) {
         return findOverlapping(visit)
                 .anyMatch(entry ->

@@ -183,5 +183,8 @@ final class Rooms {
     static final List<Room> ALL =
             List.of(FIRST_ROOM, SILENT_STUDY, LEARNING_COMMONS, MEDIA_LAB, GROUP_ROOMS, LAW_READING_ROOM, GALLERY);
 
+    /** The rooms in which staff make rounds. */
+    static final List<Room> BUSIEST = List.of(FIRST_ROOM, SILENT_STUDY, LAW_READING_ROOM);
+
     private Rooms() {}
 }

@@ -10,6 +10,7 @@ import dlsms.wire.v1.Seat;
 import dlsms.wire.v1.SeatServiceGrpc;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class SampleLibrary implements AutoCloseable {
     private final int historyDays;
     private Optional<VisitorSimulation> runningSimulation = Optional.empty();
     private Instant lastRunAt = Instant.EPOCH;
+    private LocalDate roundsAddedOn = LocalDate.EPOCH;
 
     /** @param operatorSettings client settings with a token that has staff rights */
     public SampleLibrary(ClientSettings operatorSettings, Supplier<Instant> clock, int historyDays) {
@@ -85,6 +87,11 @@ public final class SampleLibrary implements AutoCloseable {
         lastRunAt = client.now();
         simulation.runUntil(lastRunAt);
         runningSimulation = Optional.of(simulation);
+        LocalDate today = DayPlan.toLocalDate(lastRunAt);
+        if (today.isAfter(roundsAddedOn)) {
+            new SampleRounds(client, loadSeats()).addMissing(today.minusDays(historyDays), today.minusDays(1));
+            roundsAddedOn = today;
+        }
         return message;
     }
 

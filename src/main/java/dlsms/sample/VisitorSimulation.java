@@ -7,6 +7,7 @@ import dlsms.wire.v1.Reservation.Status;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
@@ -18,6 +19,17 @@ import java.util.Random;
 final class VisitorSimulation {
 
     private static final Duration BREAK_DURATION = Duration.ofMinutes(18);
+
+    /** A wait counts in the reports only when it is over, so the first ones end soon. */
+    private static final Duration FIRST_WAIT_DURATION = Duration.ofMinutes(1);
+
+    /** The shortest period that the sample's rules allow. It may have begun already. */
+    private static final Duration PERIOD_MIN = Duration.ofMinutes(15);
+
+    private static final Duration WAIT_DURATION = Duration.ofHours(1);
+
+    /** One student waits for this many taken seats, or fewer. */
+    private static final int SEATS_PER_WAITING_STUDENT = 8;
 
     private final StudentActions actions;
     private final List<SampleSeat> sampleSeats;
@@ -54,7 +66,27 @@ final class VisitorSimulation {
                                 storedReservation -> resume(visit, storedReservation, existingReservations),
                                 () -> scheduleVisit(visit)));
         scheduleDayPlanning(today.plusDays(3));
+        waitForTakenSeats(FIRST_WAIT_DURATION);
         activity.begin();
+    }
+
+    /** Lets students wait in vain, the more the fuller the quiet rooms are. */
+    private void waitForTakenSeats(Duration duration) {
+        Instant now = actions.client().now();
+        Instant end = now.plus(duration);
+        Instant start = Collections.min(List.of(now, end.minus(PERIOD_MIN)));
+        LocalDate today = DayPlan.toLocalDate(now);
+        List<Visit> stays = DayPlan.planVisits(sampleSeats, today.minusDays(1), today)
+                .filter(visit -> visit.showsUp()
+                        && !visit.start().isAfter(now)
+                        && !visit.end().isBefore(end))
+                .filter(visit -> visit.place().room().occupancy().isQuiet())
+                .toList();
+        for (int index = 0; index < stays.size(); index += SEATS_PER_WAITING_STUDENT) {
+            actions.joinWaitlist(
+                    activity.nextIdleStudent(), stays.get(index).place().seat(), start, end);
+        }
+        agenda.schedule(end, () -> waitForTakenSeats(WAIT_DURATION));
     }
 
     /** Performs the actions that are due by {@code until}. */

@@ -1,6 +1,7 @@
 package dlsms.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -41,6 +42,10 @@ class SampleLibraryTest {
             alice.showArea("Group Rooms");
             alice.browser.await(".group-room:has(.closed)", "G3");
             peopleComeAndGetOffers(library, began);
+            await().until(() -> !list(CITY + "/report", "unmet_demand").isEmpty());
+            List<JsonObject> rounds = list(CITY + "/report", "rounds");
+            assertThat(rounds).hasSize(2).allMatch(area -> area.get("rounds").getAsInt() == 2);
+            assertThat(rounds).allMatch(area -> area.get("checked_in_seats").getAsInt() > 0);
 
             Instant earlier = began.minus(Duration.ofHours(6));
             List<JsonObject> history = reservations(CITY, began.minus(DAYS), earlier);
@@ -52,6 +57,7 @@ class SampleLibraryTest {
 
             library.restartAfter(Duration.ofHours(6));
             assertThat(reservations(CITY, began.minus(DAYS), earlier)).isEqualTo(history);
+            assertThat(list(CITY + "/report", "rounds")).isEqualTo(rounds);
             assertThat(reservations(CITY, began.minus(DAYS), began.plus(DAYS)))
                     .filteredOn(each -> !each.get("status").getAsString().equals("NO_SHOW"))
                     .extracting(each -> List.of(each.get("student_id"), each.get("seat_id"), each.get("start_time")))
@@ -76,6 +82,8 @@ class SampleLibraryTest {
             alice.browser.press(".any .main");
 
             alice.browser.await(".mine", "Check in");
+            node = alice.node;
+            assertThat(list(CITY + "/report", "rounds")).isNotEmpty();
         }
     }
 
