@@ -143,6 +143,15 @@ final class SimulatedService {
                 .toList();
     }
 
+    /** Returns the newest of a user's reservations that have left the state. */
+    List<Reservation> pastReservationsOf(UserId user, int max) {
+        return library.reservations().reversed().stream()
+                .filter(each -> each.user().equals(user)
+                        && state().reservation(each.id()).isEmpty())
+                .limit(max)
+                .toList();
+    }
+
     /** Applies a command of the leader's own, which takes no time. */
     void propose(LibraryCommand command) {
         apply(Actor.SYSTEM, command);

@@ -36,6 +36,7 @@ final class SimulatedTerm implements GroundTruth {
     final Building building;
     final Judge judge;
     final MessageDelivery messages;
+    final ReportCheck reports;
 
     /** The stays whose users have knowingly not done what they were told. */
     final Set<ReservationId> neglectedStays = new TreeSet<>();
@@ -58,6 +59,7 @@ final class SimulatedTerm implements GroundTruth {
         service = new SimulatedService(spec, layout.start.minus(Duration.ofHours(1)), this::observe);
         building = new Building(layout, service, story);
         judge = new Judge(service.state(), this);
+        reports = new ReportCheck(service);
         service.showTimeTo(judge);
         messages = new MessageDelivery(service, story, spec);
         layout.people.forEach(person -> people.put(person.id(), participant(person)));
@@ -99,6 +101,9 @@ final class SimulatedTerm implements GroundTruth {
             }
         }
         judge.finish();
+        if (spec.defect() == Defect.NONE) {
+            reports.verify(rounds);
+        }
         return this;
     }
 
@@ -119,6 +124,7 @@ final class SimulatedTerm implements GroundTruth {
     private void observe(Step step) {
         story.add(step);
         judge.observe(step);
+        reports.observe(step);
         step.notices().stream()
                 .filter(notice -> people.containsKey(notice.user()))
                 .forEach(notice -> people.get(notice.user()).receive(notice));

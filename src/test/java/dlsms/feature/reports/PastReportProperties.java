@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
@@ -39,6 +40,7 @@ class PastReportProperties {
     private ReportedLibrary lane;
     private List<Integer> seats;
     private List<String> reservations;
+    private Instant lastWaitEnd;
     private SortedMap<LocalDate, JsonObject> endedDays;
 
     @Property(tries = 3, shrinking = ShrinkingMode.OFF)
@@ -71,6 +73,7 @@ class PastReportProperties {
         lane = new ReportedLibrary(node);
         seats = new ArrayList<>();
         reservations = new ArrayList<>();
+        lastWaitEnd = lane.now();
         endedDays = new TreeMap<>();
         AREAS.forEach(this::addSeat);
         call("POST " + BRANCH + "/loanPlaces", "'kind':'SEAT','seat_ids':[%d]", seats.getFirst());
@@ -88,12 +91,13 @@ class PastReportProperties {
         assertNoRateExceeds100Percent(report);
     }
 
-    /** A day has ended when its midnight has passed, and the reservations that began on it are over. */
+    /** A day has ended when its midnight has passed, and the reservations and waits that began on it are over. */
     private void noteEndedDays() {
         reservations.removeIf(this::isOver);
-        boolean isSettled = reservations.stream()
-                .allMatch(path -> Instant.parse(text(lane.staff().get(path), "start_time"))
-                        .isAfter(lane.now()));
+        boolean isSettled = !lastWaitEnd.isAfter(lane.now())
+                && reservations.stream()
+                        .allMatch(path -> Instant.parse(text(lane.staff().get(path), "start_time"))
+                                .isAfter(lane.now()));
         LocalDate today = today();
         for (LocalDate day = endedDays.lastKey().plusDays(1); isSettled && day.isBefore(today); day = day.plusDays(1)) {
             endedDays.put(day, lane.report(day, day));
@@ -163,7 +167,14 @@ class PastReportProperties {
     private String useSeat() {
         int user = 1 + random.nextInt(10);
         Instant start = inMinutes(-30, 600);
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(9)) {
+            case 7 -> waitForPeriod(user, start);
+            case 8 ->
+                call(
+                        "POST " + BRANCH + "/rounds",
+                        "'area':'%s','start_time':'%s','seat_count':2,'checked_in_count':1",
+                        pick(AREAS),
+                        lane.now());
             case 0, 1, 2 ->
                 call(
                         "POST /v1/seats/" + pick(seats) + ":sitDown",
@@ -184,6 +195,18 @@ class PastReportProperties {
                         ? "nothing"
                         : call("POST " + pick(reservations) + pick(List.of(":cancel", ":checkIn", ":end")), "");
         };
+    }
+
+    private String waitForPeriod(int user, Instant start) {
+        Instant end = start.plusSeconds(7_200);
+        lastWaitEnd = Collections.max(List.of(lastWaitEnd, end));
+        return call(
+                "POST /v1/waitlist",
+                "'user':'%d','seat_id':%d,'desired_time':'%s','desired_end_time':'%s'",
+                user,
+                pick(seats),
+                start,
+                end);
     }
 
     private String changeSeat() {
