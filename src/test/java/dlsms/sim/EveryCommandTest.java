@@ -26,6 +26,8 @@ class EveryCommandTest {
             scenario(Workload.STEPS, 17),
             scenario(Workload.STEPS, 21),
             scenario(Workload.STEPS, 39),
+            scenario(Workload.CLIENTS, 4),
+            scenario(Workload.TERM, 1),
             scenario(Workload.LOANS, 7),
             scenario(Workload.LOANS, 21),
             scenario(Workload.DRAWS, 1));
@@ -38,6 +40,7 @@ class EveryCommandTest {
         KNOWN.forEach(this::run);
         for (long seed = 1; seed <= SEEDS_MAX && !accepted.missing().isEmpty(); seed++) {
             run(scenario(Workload.TERM, seed));
+            run(scenario(Workload.CLIENTS, seed));
             run(scenario(Workload.STEPS, seed));
             run(scenario(Workload.LOANS, seed));
             run(scenario(Workload.DRAWS, seed));
