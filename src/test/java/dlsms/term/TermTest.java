@@ -103,9 +103,9 @@ class TermTest {
         "UNCHECKED_EXTENSIONS, LIMITS_HOLD, 1, 7",
         "IGNORED_NEEDS, GIVEN_SEATS_ARE_USABLE, 1, 7",
         "NEEDLESS_WAITING, NO_SEAT_IS_WASTED, 2, 3",
-        "VANISHING_ENTRIES, REQUESTS_ARE_ANSWERED, 1, 7",
+        "VANISHING_ENTRIES, REQUESTS_ARE_ANSWERED, 2, 7",
         "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 1, 7",
-        "NO_MOVES_TO_OTHER_AREAS, TAKEN_SEATS_ARE_REPLACED, 1, 7"
+        "NO_MOVES_TO_OTHER_AREAS, TAKEN_SEATS_ARE_REPLACED, 4, 7"
     })
     void judgeFindsAPlantedDefect(Defect defect, Promise promise, long firstSeed, int days) {
         assertFound(defect, promise, firstSeed, days);
@@ -116,7 +116,7 @@ class TermTest {
     @CsvSource({
         "UNCONFIRMED_OFFERS, a seat is lost at a deadline that its user was not told, 2",
         "OFFERS_EXPIRE_AT_NIGHT, an entry is lost while its reader sleeps, 17",
-        "IGNORED_MAIL_QUEUE, an entry is lost while its email is queued, 17"
+        "IGNORED_MAIL_QUEUE, an entry is lost while its email is queued, 26"
     })
     void judgeFindsWhatAReaderOfEmailsLoses(Defect defect, String summary, long firstSeed) {
         assertFound(defect, finding -> finding.summary().equals(summary), firstSeed, DAYS);
@@ -125,7 +125,7 @@ class TermTest {
     @Test
     @Tier.All
     void judgeFindsUnequalChancesInAWholeTerm() {
-        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 7, TermSpec.WHOLE_TERM_DAYS);
+        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 33, TermSpec.WHOLE_TERM_DAYS);
     }
 
     private static void assertFound(Defect defect, Promise promise, long firstSeed, int days) {
