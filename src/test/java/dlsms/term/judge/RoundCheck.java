@@ -1,5 +1,7 @@
 package dlsms.term.judge;
 
+import dlsms.core.model.value.UserId;
+import java.util.List;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
@@ -21,8 +23,13 @@ final class RoundCheck {
 
     private final Observations observations;
 
-    /** The latest return from a break. A gate may report one that happened much earlier. */
-    private record Return(Instant knownAt, boolean isByGate) {}
+    /**
+     * The latest return to a seat.
+     *
+     * @param isUncertain true for a gate, which may report a return that happened much earlier, and for a check-in at a
+     *     room that was checked in already
+     */
+    private record Return(Instant knownAt, boolean isUncertain) {}
 
     private final Map<ReservationId, Return> returns = new HashMap<>();
 
@@ -43,11 +50,18 @@ final class RoundCheck {
                 returns.put(
                         change.record().id(),
                         new Return(step.time(), step.command() instanceof PresenceCommand.PassGate));
+            } else if (change.cause() == Cause.PARTY_PRESENCE_CHANGED && hasNobodyLeft(change)) {
+                returns.put(change.record().id(), new Return(step.time(), true));
             } else if (change.cause() == Cause.STAYED_AWAY
                     && change.before().orElseThrow().isReportedEmpty()) {
                 checkListed(step, change.record());
             }
         }
+    }
+
+    private static boolean hasNobodyLeft(Step.Change<Reservation> change) {
+        List<UserId> before = change.before().orElseThrow().party().present();
+        return change.record().party().present().containsAll(before);
     }
 
     private void checkReport(Step step, PresenceCommand.FinishRound round, Reservation before) {
@@ -58,7 +72,7 @@ final class RoundCheck {
             report(Promise.NO_UNFAIR_PENALTY, "a round reports a holder whom staff didn't miss", before);
         } else if (before.isAway()) {
             report(Promise.NO_UNFAIR_PENALTY, "a round reports a seat on a break", before);
-        } else if (returnSince(seen.get()).filter(back -> !back.isByGate()).isPresent()) {
+        } else if (returnSince(seen.get()).filter(back -> !back.isUncertain()).isPresent()) {
             report(Promise.NO_UNFAIR_PENALTY, "a round reports a holder who has returned", before);
         }
         if (!step.notifies(before.user(), PersonalNotice.Kind.REPORTED_EMPTY)) {
