@@ -117,6 +117,24 @@ class OffersAtNightTest {
     }
 
     @Test
+    void entryKeepsItsPositionIfAnOutageOutlastsTheOfferedPeriod() {
+        campus.sets("{hold_minutes: 10}");
+        campus.waitsUntil("10:00");
+        var anns = accepted(campus.ann.reserves(DESK, campus.from("10:00", "14:00")));
+        campus.ben.waitsFor(DESK);
+        campus.ann.cancels(anns);
+        assertThat(offerOf(campus.ben).keepsPosition()).isFalse();
+
+        campus.library.outage(Duration.ofHours(30));
+        campus.library.tick();
+
+        assertThat(campus.library.events.stream().flatMap(event -> event.recordChange().stream()))
+                .filteredOn(changed -> changed.cause() == Cause.OFFER_OVER)
+                .singleElement()
+                .matches(changed -> ((WaitlistEntry) changed.record()).isQueued());
+    }
+
+    @Test
     void guestsCanConfirmInTheMorningAfterAnOutageThatEndsAtNight() {
         campus.sets("{people_min: 2, confirmations_min: 1, confirm_minutes: 60}");
         campus.waitsUntil("20:00");
