@@ -109,7 +109,7 @@ public final class NewReservations {
 
     /**
      * Returns the check-in deadline after a move. Users get no more time to check in than they had, and no more than
-     * the new seat allows. A user who is moved by staff gets a new check-in window.
+     * the new seat allows. A user who is moved by staff gets a new check-in window, unless a break has left them more.
      */
     private static Optional<Instant> checkInDeadline(
             RuleContext context, Reservation from, Reservation newReservation) {
@@ -117,9 +117,19 @@ public final class NewReservations {
             return newReservation.checkInDeadline();
         }
         return context.actor().isStaff()
-                ? newReservation.checkInDeadline()
+                ? laterDeadline(context, from, newReservation)
                 : Stream.of(from, newReservation)
                         .flatMap(each -> context.state().policy().seatReleaseTime(each).stream())
                         .min(Comparator.naturalOrder());
+    }
+
+    private static Optional<Instant> laterDeadline(RuleContext context, Reservation from, Reservation newReservation) {
+        if (!context.has(Behaviour.FAIR_DEADLINES)) {
+            return newReservation.checkInDeadline();
+        }
+        Optional<Instant> usual = context.state().policy().seatReleaseTime(newReservation);
+        return from.checkInDeadline()
+                .filter(old -> usual.filter(old::isAfter).isPresent())
+                .or(newReservation::checkInDeadline);
     }
 }

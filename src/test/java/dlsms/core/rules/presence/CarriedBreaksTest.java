@@ -218,6 +218,17 @@ class CarriedBreaksTest {
         assertKeepsDesk();
     }
 
+    @Test
+    void moveByStaffKeepsThePostponedCheckIn() {
+        stepsAwayAt("09:55", RULES);
+        campus.sets(rulesWith("presence: 'code'"));
+        campus.waitsUntil("10:01");
+
+        Reservation moved = accepted(campus.library.does(new LibraryCommand.Move(next.id(), Campus.OTHER_DESK)));
+
+        assertThat(moved.checkInDeadline()).contains(campus.at("10:25"));
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 10:25", "false, 10:05"})
     void roomWaitsForTheSameHostsPartyUntilTheBreakEnds(boolean isSameHost, String deadline) {
