@@ -119,6 +119,7 @@ final class RoomNotices {
         switch (changed.cause()) {
             case RESERVED, MOVED, UNDONE, CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED -> {}
             case ACCESSIBILITY_LOST -> addNotices(expectedGuests(after), Kind.ACCESSIBILITY_LOST, after);
+            case REPORTED_EMPTY -> addNotices(after.party().confirmedGuests(), Kind.REPORTED_EMPTY, after);
             case ROOM_TOO_SMALL -> addNotices(expectedGuests(after), Kind.ROOM_TOO_SMALL, after);
             case GIVEN_AGAIN, TIME_ZONE_CHANGED -> addNotices(expectedGuests(after), Kind.MEETING_CHANGED, after);
             default ->

@@ -81,6 +81,7 @@ public final class RoundApi extends RoundServiceGrpc.RoundServiceImplBase {
                 .setArea(abandoned.seat().area())
                 .setReportTime(Convert.timestamp(abandoned.reportTime()));
         abandoned.releaseTime().map(Convert::timestamp).ifPresent(message::setReleaseTime);
+        abandoned.takenSince().map(Convert::timestamp).ifPresent(message::setTakenTime);
         abandoned.nextStart().map(Convert::timestamp).ifPresent(message::setNextStartTime);
         return message.build();
     }

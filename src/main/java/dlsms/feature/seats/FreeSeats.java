@@ -56,7 +56,8 @@ public final class FreeSeats {
                     !isClosedByStaff && stateCopy.calendars().at(area).isOpen(currentSlot.start(), currentSlot.end());
             int free = open
                     ? (int) seats.stream()
-                            .filter(each -> !each.isTaken(shortestStay))
+                            .filter(each ->
+                                    !each.isTaken(shortestStay) && !each.seat().hasOpenReport(currentSlot))
                             .count()
                     : 0;
             byBranch.computeIfAbsent(area.branch(), any -> new ArrayList<>())

@@ -3,7 +3,7 @@
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 
 import { parseTime } from '../shared/base/times.js';
-import { textContext, isRoom, isClosedIndefinitely, areAllClosed } from '../shared/domain/availability.js';
+import { textContext, isRoom, isReported, isClosedIndefinitely, areAllClosed } from '../shared/domain/availability.js';
 
 /** A seat does not count as free if a reservation starts within this time. `/v1/free` counts in the same way. */
 const freeMillisMin = 15 * 60_000;
@@ -67,7 +67,7 @@ export function earliestFreeTime(seats, now) {
  */
 export function freeSeatSummary(seats, now, isWithinHours) {
   const isOpen = isWithinHours && !areAllClosed(seats, now, new Date(+now + freeMillisMin));
-  const free = isOpen ? seats.filter((seat) => isFree(seat, now)).length : 0;
+  const free = isOpen ? seats.filter((seat) => isFree(seat, now) && !isReported(seat, now)).length : 0;
   const all = usableSeatCount(seats, now);
   const nearlyFullCount = Math.max(1, all * nearlyFullFraction);
   const kind = !isOpen ? 'closed' : free === 0 ? 'full' : free <= nearlyFullCount && free < all ? 'few' : 'free';

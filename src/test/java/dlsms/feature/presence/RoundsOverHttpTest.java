@@ -1,6 +1,7 @@
 package dlsms.feature.presence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
@@ -91,6 +92,55 @@ class RoundsOverHttpTest {
         assertThat(second.headers().firstValue("Idempotency-Replayed")).contains("true");
         assertThat(staff.get("/v1/reservations/" + id).get("away").getAsBoolean())
                 .isFalse();
+    }
+
+    @Test
+    void confirmedGuestsAreAskedToReturnToo() {
+        JsonCalls guest = JsonCalls.student(node, "guest");
+        int room = staff.ok("POST /v1/branches/Annex/seats", "{'area':'Rooms'}")
+                .get("id")
+                .getAsInt();
+        staff.ok("PATCH /v1/seats/" + room, "{'group_room':true,'people':4}");
+        String meeting = "{'user':'2','seat_id':%d,'start_time':'%s','end_time':'%s','guests':[%s]}"
+                .formatted(
+                        room,
+                        now(),
+                        now().plus(Duration.ofHours(2)),
+                        guest.get("/v1/users/me").get("student_id"));
+        int id = staff.ok("POST /v1/reservations", meeting).get("id").getAsInt();
+        guest.ok("POST /v1/reservations/" + id + ":answer", "{'accept':true}");
+        guest.ok("POST /v1/reservations/" + id + ":checkIn", "{}");
+
+        desk.ok(
+                ROUNDS,
+                "{'area':'Rooms','start_time':'%s','seat_count':1,'checked_in_count':1,".formatted(now())
+                        + "'empty_seats':[{'reservation_id':%d,'seen_time':'%s'}]}".formatted(id, now()));
+
+        assertThat(guest.get("/v1/users/me/notices").toString()).contains("REPORTED_EMPTY");
+        guest.ok("POST /v1/reservations/" + id + ":checkIn", "{}");
+        assertThat(staff.get("/v1/reservations/" + id).get("away").getAsBoolean())
+                .isFalse();
+    }
+
+    @Test
+    void seatThatIsReportedAsBrokenDoesNotCountAsFree() {
+        int only = staff.ok("POST /v1/branches/Attic/seats", "{'area':'Loft'}")
+                .get("id")
+                .getAsInt();
+        JsonCalls student = JsonCalls.student(node, "reporter");
+        String stay = "/v1/reservations/"
+                + student.ok(
+                                "POST /v1/seats/" + only + ":sitDown",
+                                "{'end_time':'%s'}".formatted(now().plusSeconds(3_600)))
+                        .get("id");
+        student.ok("POST " + stay + ":reportProblem", "{'kind':'BROKEN'}");
+        student.ok("POST " + stay + ":end", "{}");
+
+        await().untilAsserted(() -> assertThat(staff.get("/v1/free").getAsJsonArray("branches"))
+                .filteredOn(branch ->
+                        branch.getAsJsonObject().get("id").getAsString().equals("Attic"))
+                .extracting(branch -> branch.getAsJsonObject().get("free").getAsInt())
+                .containsExactly(0));
     }
 
     private static HttpResponse<String> sendWithKey(String body) {

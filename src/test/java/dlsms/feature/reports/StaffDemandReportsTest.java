@@ -56,6 +56,10 @@ class StaffDemandReportsTest {
         browser.resize(390, 1700);
         assertThat(browser.isWiderThanWindow()).isFalse();
         browser.picture(Librarian.PICTURES.resolve("staff-reports-demand-phone.png"));
+        assertThat(browser.ask("""
+                return [...document.querySelectorAll('[data-question] .bars tr > :last-child')]
+                  .every(cell => cell.getBoundingClientRect().right <= cell.closest('[data-question]')
+                    .getBoundingClientRect().right - 15)""")).as("the last columns are in view").isEqualTo(true);
     }
 
     private static List<String> texts(String question, String css) {

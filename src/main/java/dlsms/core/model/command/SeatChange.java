@@ -87,10 +87,13 @@ public record SeatChange(
                 .orElseGet(() -> applyTo(seat));
     }
 
+    /** Staff who open a closed seat again have dealt with its report. */
     private static Seat reopen(Seat seat, Instant now) {
-        return seat.withClosures(seat.details().closings().stream()
+        Seat reopened = seat.withClosures(seat.details().closings().stream()
                 .filter(each -> !(each.isOpenEnded() && each.slot().contains(now)))
                 .toList());
+        boolean wasClosed = seat.maintenance() || !reopened.equals(seat);
+        return reopened.with(seat.details().report().filter(report -> !(wasClosed && report.isOpenEnded())));
     }
 
     private static List<SeatDetails.Closure> mergeClosures(Seat seat, SeatDetails.Closure closure, Instant now) {

@@ -14,10 +14,15 @@ import java.util.Optional;
  *
  * @param reservations the reservations that ended without an answer to the report, ordered by start
  * @param releaseTime when the seat was released. Empty if the reservation reached its end first
+ * @param takenSince when the person who has the seat now checked in
  * @param nextStart the start of the seat's next reservation, if one starts within a day
  */
 public record AbandonedSeat(
-        Seat seat, List<Reservation> reservations, Optional<Instant> releaseTime, Optional<Instant> nextStart) {
+        Seat seat,
+        List<Reservation> reservations,
+        Optional<Instant> releaseTime,
+        Optional<Instant> takenSince,
+        Optional<Instant> nextStart) {
 
     /** How long a seat is listed. This is shorter than the time for which completed reservations stay in memory. */
     private static final Duration LISTING_PERIOD = Duration.ofDays(1);
@@ -39,7 +44,11 @@ public record AbandonedSeat(
                 .map(each -> each.slot().start())
                 .filter(now::isBefore)
                 .findFirst();
-        return Optional.of(new AbandonedSeat(schedule.seat(), abandoned, releaseTime, nextStart));
+        Optional<Instant> takenSince = all.stream()
+                .filter(each -> each.status() == Reservation.Status.CHECKED_IN)
+                .flatMap(each -> each.checkedIn().stream())
+                .findFirst();
+        return Optional.of(new AbandonedSeat(schedule.seat(), abandoned, releaseTime, takenSince, nextStart));
     }
 
     /** Returns the time of the latest report. */

@@ -25,7 +25,7 @@ function explanation(seat) {
   return [
     sentence('round.empty-since', seat.report_time),
     sentence('round.released', seat.release_time) || say('round.ended'),
-    sentence('round.next', seat.next_start_time),
+    sentence('round.taken', seat.taken_time) || sentence('round.next', seat.next_start_time),
   ]
     .filter(Boolean)
     .join(' ');

@@ -105,6 +105,33 @@ class SeatReportTest {
     }
 
     @Test
+    void undoKeepsAReportThatSomebodyElseHasRepeated() {
+        Reservation anns = accepted(ann.sitsDown(TABLE, campus.at("12:00")));
+        campus.waitsUntil("09:00");
+        accepted(ann.does(broken(anns)));
+        campus.waitsUntil("09:01");
+        Reservation bens = accepted(ben.sitsDown(TABLE, campus.at("12:00")));
+        campus.waitsUntil("09:02");
+        accepted(ben.does(broken(bens)));
+
+        accepted(ann.undoes(anns));
+
+        assertThat(library.state.seatIndex().reportedSeats()).hasSize(1);
+    }
+
+    @Test
+    void reopeningAClosedSeatEndsItsReport() {
+        reportsBroken(ann, TABLE);
+        campus.changes(TABLE, SeatChange.builder().maintenance(false).build());
+        campus.changes(TABLE, SeatChange.builder().maintenance(true).build());
+        assertThat(library.state.seatIndex().reportedSeats()).hasSize(1);
+
+        campus.changes(TABLE, SeatChange.builder().maintenance(false).build());
+
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
+    }
+
+    @Test
     void retiringABrokenSeatEndsItsReport() {
         reportsBroken(ann, TABLE);
 

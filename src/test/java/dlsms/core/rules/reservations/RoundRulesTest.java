@@ -60,6 +60,20 @@ class RoundRulesTest {
     }
 
     @Test
+    void seatToClearNamesSomebodyWhoHasSatDownSince() {
+        campus.sets("{away_minutes: 30}");
+        Reservation desk = sits(campus.ann, DESK, "12:00");
+        campus.waitsUntil("09:00");
+        finish("09:00", desk);
+        campus.waitsUntil("09:40");
+        assertThat(toClear().orElseThrow().takenSince()).isEmpty();
+
+        accepted(campus.ben.sitsDown(DESK, campus.at("12:00")));
+
+        assertThat(toClear().orElseThrow().takenSince()).contains(campus.at("09:40"));
+    }
+
+    @Test
     void returnNeedsTheUsualProof() {
         campus.sets("{presence: 'code'}");
         Reservation desk = sits(campus.ann, DESK, "12:00");
