@@ -47,7 +47,7 @@ class PastReportsUpgradeIT {
             upgraded.start(Level.NEWEST.number());
             List<JsonObject> upgradedReports = reports(upgraded);
             assertThat(upgradedReports)
-                    .map(PastReportsUpgradeIT::withoutMinutesOfGroups)
+                    .map(PastReportsUpgradeIT::withoutNewFields)
                     .isEqualTo(reports);
 
             setHours(upgraded, "America/New_York", "10:00", "14:00");
@@ -59,10 +59,13 @@ class PastReportsUpgradeIT {
         }
     }
 
-    /** The previous release doesn't have this field. */
-    private static JsonObject withoutMinutesOfGroups(JsonObject report) {
+    /** The previous release doesn't have these fields, and has counted neither rounds nor unmet requests. */
+    private static JsonObject withoutNewFields(JsonObject report) {
         JsonObject copy = report.deepCopy();
         copy.getAsJsonArray("groups").forEach(group -> group.getAsJsonObject().remove("used_minutes"));
+        List.of("rounds", "unmet_demand")
+                .forEach(
+                        field -> assertThat(copy.remove(field).getAsJsonArray()).isEmpty());
         return copy;
     }
 
