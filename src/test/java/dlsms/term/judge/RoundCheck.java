@@ -1,7 +1,5 @@
 package dlsms.term.judge;
 
-import dlsms.core.model.value.UserId;
-import java.util.List;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
@@ -9,9 +7,11 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.AbandonedSeat;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -66,7 +66,7 @@ final class RoundCheck {
 
     private void checkReport(Step step, PresenceCommand.FinishRound round, Reservation before) {
         Optional<PresenceCommand.EmptySeat> seen = round.emptySeats().stream()
-                .filter(each -> each.reservation().equals(before.id()))
+                .filter(each -> each.reservation().equals(before.id()) || isFollowedBy(each, before))
                 .findFirst();
         if (seen.isEmpty()) {
             report(Promise.NO_UNFAIR_PENALTY, "a round reports a holder whom staff didn't miss", before);
@@ -78,6 +78,16 @@ final class RoundCheck {
         if (!step.notifies(before.user(), PersonalNotice.Kind.REPORTED_EMPTY)) {
             report(Promise.MESSAGES_ARE_TRUE, "a round doesn't tell a holder to return", before);
         }
+    }
+
+    private boolean isFollowedBy(PresenceCommand.EmptySeat seen, Reservation next) {
+        return observations
+                .state
+                .reservation(seen.reservation())
+                .filter(held -> held.user().equals(next.user())
+                        && held.seat().equals(next.seat())
+                        && held.slot().end().equals(next.slot().start()))
+                .isPresent();
     }
 
     private void checkNotMissed(Step step, PresenceCommand.EmptySeat seen) {

@@ -14,6 +14,7 @@ import dlsms.core.model.state.AbandonedSeat;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.value.Figure;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
 import java.time.Duration;
@@ -61,7 +62,7 @@ final class RoundRules {
         });
     }
 
-    /** Returns the reservation, unless it has ended or its holder has left or returned since staff saw the seat. */
+    /** Returns the reservation to report, unless its holder has left or returned since staff saw the seat. */
     private static Optional<Reservation> findStillAbsent(
             RuleContext context, Scope area, PresenceCommand.EmptySeat seen) {
         Instant seenAt = context.notAfterNow(seen.time());
@@ -70,10 +71,30 @@ final class RoundRules {
         }
         return context.state()
                 .reservation(seen.reservation())
+                .filter(held -> hasNotReturned(held, seenAt))
+                .map(held -> successor(context, held, seenAt).orElse(held))
                 .filter(held -> PresenceRules.isPresent(held)
                         && held.slot().contains(context.now())
                         && area.contains(context.seatOf(held))
-                        && held.details().stay().lastArrival().stream().allMatch(seenAt::isAfter));
+                        && hasNotReturned(held, seenAt));
+    }
+
+    private static boolean hasNotReturned(Reservation held, Instant seenAt) {
+        return held.details().stay().lastArrival().stream().allMatch(seenAt::isAfter);
+    }
+
+    /** Returns the holder's next reservation of the seat, if it has begun without a sign that they are back. */
+    private static Optional<Reservation> successor(RuleContext context, Reservation held, Instant seenAt) {
+        Instant end = held.slot().end();
+        if (context.now().isBefore(end)) {
+            return Optional.empty();
+        }
+        return context.state()
+                .findOverlapping(held.seat(), new Slot(end, end.plusMillis(1)))
+                .filter(next -> next.user().equals(held.user())
+                        && next.checkedIn()
+                                .filter(time -> time.equals(end) || time.isBefore(seenAt))
+                                .isPresent());
     }
 
     private static LibraryEvent totalsEvent(RuleContext context, Scope area, PresenceCommand.FinishRound round) {

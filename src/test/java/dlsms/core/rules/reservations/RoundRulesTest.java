@@ -102,6 +102,16 @@ class RoundRulesTest {
     }
 
     @Test
+    void lateRoundReportsTheHoldersNextReservationOfTheSeat() {
+        Reservation first = sits(campus.ann, DESK, "09:05");
+        Reservation next = accepted(campus.ann.reserves(DESK, campus.from("09:05", "12:00")));
+        campus.waitsUntil("09:05");
+        campus.waitsUntil("09:10");
+
+        assertThat(finish("09:00", first)).extracting(Reservation::id).containsExactly(next.id());
+    }
+
+    @Test
     void lateRoundLeavesTheNextHolderAlone() {
         Reservation first = sits(campus.ann, DESK, "09:05");
         campus.waitsUntil("09:06");
