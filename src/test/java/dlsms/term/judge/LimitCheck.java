@@ -379,9 +379,12 @@ final class LimitCheck {
         } else if (after.status() == Reservation.Status.CHECKED_IN
                 && !after.isAway()
                 && staysNeedingProof.remove(after.stayId())) {
-            boolean needsProof = PresenceRequirement.of(observations.settings(
-                            after.user(), after.seat(), after.slot().start()))
-                    != PresenceRequirement.NONE;
+            PresenceRequirement required = PresenceRequirement.of(observations.settings(
+                    after.user(), after.seat(), after.slot().start()));
+            // Nobody can give a code while the area's screens are off.
+            var moment = new Slot(observations.now(), observations.now().plusMillis(1));
+            boolean needsProof = required != PresenceRequirement.NONE
+                    && !(required == PresenceRequirement.CODE && observations.wereScreensOffline(after.seat(), moment));
             boolean mayBeThere = after.members().stream()
                     .anyMatch(member -> observations.groundTruth.isExempt(member)
                             || observations.groundTruth.hasUnreportedPassage(member));
