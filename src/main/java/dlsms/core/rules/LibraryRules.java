@@ -265,14 +265,13 @@ public final class LibraryRules {
     }
 
     /**
-     * Returns whether and when the given days can be reserved.
+     * Returns whether and when the given days can be reserved. The supplier may run on any thread.
      *
      * @param scope the area and the group
      */
-    public static List<BookingDay> bookingDays(LibraryState state, Scope scope, LocalDate first, LocalDate last) {
-        return first.datesUntil(last.plusDays(1))
-                .map(new BookingDays(state, scope)::on)
-                .toList();
+    public static Supplier<List<BookingDay>> bookingDays(
+            LibraryState state, Scope scope, LocalDate first, LocalDate last) {
+        return new BookingDays(state, scope, first, last)::list;
     }
 
     /**

@@ -12,16 +12,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Consecutive days of an area, for one user group. Immutable.
  *
+ * @param days costly where there are many slots, so call it once, and not on the main loop
  * @param rules the rules of the first day, and of each day on which they change
  */
 record DayRange(
         String timeZone,
         Instant startOfToday,
-        List<BookingDay> days,
+        Supplier<List<BookingDay>> days,
         SortedMap<LocalDate, RuleBook.EffectiveRules> rules) {
 
     /** @param scope the area and the user group */

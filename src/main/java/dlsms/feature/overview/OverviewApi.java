@@ -22,6 +22,7 @@ import dlsms.feature.seats.SeatProtos;
 import dlsms.feature.settings.BookingRulesApi;
 import dlsms.feature.settings.LibraryApi;
 import dlsms.feature.settings.OpeningHoursApi;
+import dlsms.service.Blocking;
 import dlsms.service.Inputs;
 import dlsms.service.SearchText;
 import dlsms.service.grpc.Convert;
@@ -99,7 +100,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
     }
 
     private static List<BookingDay> toBookingDays(DayRange range) {
-        return range.days().stream()
+        return Blocking.compute(range.days()).stream()
                 .map(day -> toBookingDay(day, range.startOfToday()))
                 .toList();
     }

@@ -2,13 +2,12 @@ package dlsms.core.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.rules.AllocatedBytes;
 import dlsms.engine.raft.NodeId;
 import dlsms.integration.projection.AuditQuery;
 import dlsms.integration.projection.OutboxSearch;
 import dlsms.tier.Tier;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -85,9 +84,6 @@ class OutboxSearchTest {
 
     private long bytesToFind(long beforeIndex, int rowsMax) {
         indexesBefore(beforeIndex, rowsMax); // warm-up, to load the classes
-        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadAllocatedBytes();
-        indexesBefore(beforeIndex, rowsMax);
-        return threads.getCurrentThreadAllocatedBytes() - before;
+        return AllocatedBytes.of(() -> indexesBefore(beforeIndex, rowsMax));
     }
 }

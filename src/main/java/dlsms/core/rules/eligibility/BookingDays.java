@@ -2,21 +2,23 @@ package dlsms.core.rules.eligibility;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.hours.SpecialDay;
-import dlsms.core.model.Actor;
 import dlsms.core.model.BookingDay;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.OpeningPeriods;
-import dlsms.core.rules.context.RuleContext;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,31 +30,49 @@ import java.util.stream.Stream;
  * it may be the remainder of an awaited period.
  *
  * <p>The server lists the days, and the browser computes starts and ends. Days are the same for a whole group, so nodes
- * cache them. Each has the time of its release, because a yes or no would change exactly at the rush.
+ * cache them. Each has the time of its release, because a yes or no would change exactly at the rush. Immutable.
  */
 public final class BookingDays {
 
     private static final Instant LONG_AGO = Instant.EPOCH;
 
-    private final LibraryState state;
-    private final Scope scope;
-    private final Calendar calendar;
-    private final TreeMap<LocalDate, BookingRules> rulesByDay = new TreeMap<>();
+    /** An opening day can last until the next midnight but one, and a stay for a day and an hour from then. */
+    private static final int DAYS_REACHED_MAX = 3;
 
-    /** @param scope the area and the group */
-    public BookingDays(LibraryState state, Scope scope) {
-        this.state = state;
-        this.scope = scope;
-        this.calendar = state.calendars().at(scope.of(""));
+    private final Policy policy;
+    private final Calendar calendar;
+    private final List<LocalDate> days;
+    private final Map<LocalDate, BookingRules> rulesByDay = new HashMap<>();
+    private final Map<LocalDate, Optional<Instant>> drawTimes = new HashMap<>();
+
+    /**
+     * Takes from the state what the days depend on, which is cheap.
+     *
+     * @param scope the area and the group
+     */
+    public BookingDays(LibraryState state, Scope scope, LocalDate first, LocalDate last) {
+        policy = state.policy();
+        calendar = state.calendars().at(scope.of(""));
+        days = first.datesUntil(last.plusDays(1)).toList();
+        days.forEach(day -> drawTimes.put(day, state.draws().drawTime(scope.of(""), day)));
+        first.minusDays(1) // clocks can go back across midnight
+                .datesUntil(last.plusDays(DAYS_REACHED_MAX + 1))
+                .forEach(day ->
+                        rulesByDay.put(day, state.rules().resolve(scope, day).rules()));
     }
 
-    public BookingDay on(LocalDate day) {
+    /** Works out the days, on any thread. */
+    public List<BookingDay> list() {
+        return days.stream().map(this::on).toList();
+    }
+
+    private BookingDay on(LocalDate day) {
         List<Slot> openPeriods = OpeningPeriods.openParts(
                 calendar, new Slot(calendar.startOfOpeningDay(day), calendar.startOfOpeningDay(day.plusDays(1))));
         List<Slot> stays = openPeriods.stream()
-                .flatMap(new ShortestStays(state.policy(), calendar, rulesOn(day))::includingFirstAndLast)
+                .flatMap(new ShortestStays(policy, calendar, rulesOn(day))::includingFirstAndLast)
                 .toList();
-        Optional<Instant> releaseTime = stays.stream().map(this::releaseTime).min(Comparator.naturalOrder());
+        Optional<Instant> releaseTime = firstReleaseTime(stays);
         return new BookingDay(
                 day,
                 openPeriods.isEmpty() ? BookingDay.State.CLOSED : stateOfOpenDay(rulesOn(day), stays),
@@ -63,13 +83,11 @@ public final class BookingDays {
                         .map(Slot::start)
                         .max(Comparator.naturalOrder())
                         .flatMap(last -> DeadlineRules.latestRequestTime(rulesOn(day), calendar, last)),
-                releaseTime.flatMap(
-                        release -> state.draws().drawTime(scope.of(""), day).filter(draw -> !draw.isBefore(release))));
+                releaseTime.flatMap(release -> drawTimes.get(day).filter(draw -> !draw.isBefore(release))));
     }
 
     private BookingRules rulesOn(LocalDate day) {
-        return rulesByDay.computeIfAbsent(
-                day, _ -> state.rules().resolve(scope, day).rules());
+        return rulesByDay.get(day);
     }
 
     private static BookingDay.State stateOfOpenDay(BookingRules rules, List<Slot> stays) {
@@ -82,17 +100,31 @@ public final class BookingDays {
         return stays.isEmpty() ? BookingDay.State.NO_TIME_FITS : BookingDay.State.RESERVABLE;
     }
 
+    /** Of the stays that end on the same day, the one that starts first is released first. */
+    private Optional<Instant> firstReleaseTime(List<Slot> stays) {
+        return stays.stream()
+                .collect(Collectors.toMap(
+                        stay -> OpeningPeriods.lastOpeningDay(calendar, stay),
+                        stay -> stay,
+                        BinaryOperator.minBy(Slot.ORDER)))
+                .values()
+                .stream()
+                .map(this::releaseTime)
+                .min(Comparator.naturalOrder());
+    }
+
     /** Returns when a stay can be reserved. One that runs into the next day must wait for that day too. */
     private Instant releaseTime(Slot stay) {
-        var context = new RuleContext(state, Actor.SYSTEM, LONG_AGO);
-        Stream<Optional<Outcome.Rejected>> dailyLimits = calendar.openingDay(stay.start())
+        Stream<Optional<Instant>> dailyLimits = calendar.openingDay(stay.start())
                 .datesUntil(OpeningPeriods.lastOpeningDay(calendar, stay).plusDays(1))
                 .flatMap(day -> Stream.of(
-                        DeadlineRules.checkHoursAhead(rulesOn(day), stay.start(), LONG_AGO),
-                        LocalDayRules.checkDaysAhead(
-                                context, rulesOn(day), calendar, calendar.startOfOpeningDay(day))));
-        return Stream.concat(Stream.of(state.policy().checkSlot(stay, calendar, LONG_AGO)), dailyLimits)
-                .flatMap(refusal -> refusal.flatMap(Outcome.Rejected::possibleFrom).stream())
+                        DeadlineRules.checkHoursAhead(rulesOn(day), stay.start(), LONG_AGO)
+                                .flatMap(Outcome.Rejected::possibleFrom),
+                        rulesOn(day).releaseTime(calendar, day)));
+        Optional<Instant> generalLimit =
+                policy.checkSlot(stay, calendar, LONG_AGO).flatMap(Outcome.Rejected::possibleFrom);
+        return Stream.concat(Stream.of(generalLimit), dailyLimits)
+                .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
                 .orElse(LONG_AGO);
     }

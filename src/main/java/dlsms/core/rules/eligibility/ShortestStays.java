@@ -59,26 +59,23 @@ public record ShortestStays(Policy policy, Calendar calendar, BookingRules rules
     /** A stay that starts at once may start between steps, or inside a fixed slot. */
     private Optional<Slot> immediate(Instant now) {
         Instant start = now.truncatedTo(ChronoUnit.MINUTES);
-        List<Slot> slots = fixedSlots(now);
         Stream<Instant> ends = hasFixedSlots()
-                ? slots.stream().map(Slot::end).sorted()
+                ? SlotRules.possibleEnds(fixedSlots(now), start, now)
                 : Stream.iterate(start, end -> !end.isAfter(start.plus(length())), end -> end.plus(MINUTE));
-        return ends.filter(end -> isAllowed(new Slot(start, end), slots, now))
+        return ends.filter(end -> isAllowed(new Slot(start, end), now))
                 .findFirst()
                 .map(end -> new Slot(now, end));
     }
 
     private Stream<Slot> inSlots(Slot open) {
         List<Slot> slots = fixedSlots(open.start());
-        List<Instant> ends = slots.stream().map(Slot::end).sorted().toList();
         return slots.stream()
                 .map(Slot::start)
                 .filter(open::contains)
                 .distinct()
-                .flatMap(start -> ends.stream()
-                        .filter(start::isBefore)
+                .flatMap(start -> SlotRules.possibleEnds(slots, start, LONG_AGO)
                         .map(end -> new Slot(start, end))
-                        .filter(stay -> isAllowed(stay, slots, LONG_AGO))
+                        .filter(stay -> isAllowed(stay, LONG_AGO))
                         .findFirst()
                         .stream());
     }
@@ -87,7 +84,7 @@ public record ShortestStays(Policy policy, Calendar calendar, BookingRules rules
         Duration length = length();
         return starts.filter(open::contains)
                 .map(start -> new Slot(start, start.plus(length)))
-                .filter(stay -> isAllowed(stay, List.of(), LONG_AGO));
+                .filter(stay -> isAllowed(stay, LONG_AGO));
     }
 
     private Stream<Instant> steps(Instant first, Instant last) {
@@ -98,15 +95,14 @@ public record ShortestStays(Policy policy, Calendar calendar, BookingRules rules
                 start -> calendar.nextStep(start.plus(MINUTE), step));
     }
 
-    /** @param slots the fixed slots near the stay, which are too costly to compute for each */
-    private boolean isAllowed(Slot stay, List<Slot> slots, Instant now) {
+    /** Checks everything but the fixed slots, from which the stay is made if there are any. */
+    private boolean isAllowed(Slot stay, Instant now) {
         return stay.length().isPositive()
                 && BookingRuleChecks.checkLengthAndStart(rules, calendar, stay, now)
                         .isEmpty()
                 && policy.checkLength(stay, calendar, now).isEmpty()
                 && calendar.isOpen(stay.start(), stay.end())
-                && SlotRules.checkLengthStep(rules, calendar, stay, now).isEmpty()
-                && (!hasFixedSlots() || SlotRules.fitsFixedSlots(slots, stay, now));
+                && SlotRules.checkLengthStep(rules, calendar, stay, now).isEmpty();
     }
 
     private boolean hasFixedSlots() {

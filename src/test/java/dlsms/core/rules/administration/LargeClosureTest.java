@@ -2,7 +2,6 @@ package dlsms.core.rules.administration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Cause;
@@ -20,10 +19,10 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.AllocatedBytes;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Student;
-import java.lang.management.ManagementFactory;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -167,9 +166,6 @@ class LargeClosureTest {
     }
 
     private static long bytesToDecide(Library library, LibraryCommand command) {
-        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadAllocatedBytes();
-        library.does(command);
-        return threads.getCurrentThreadAllocatedBytes() - before;
+        return AllocatedBytes.of(() -> library.does(command));
     }
 }
