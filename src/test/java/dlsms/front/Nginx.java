@@ -86,6 +86,36 @@ public final class Nginx implements AutoCloseable {
         }
     }
 
+    /** Starts another nginx in front of this one, with the default settings, as a university's own proxy has them. */
+    public Nginx startOuterProxy() throws IOException {
+        var outer = Files.createTempDirectory("nginx");
+        int port = FreePorts.take(1).getFirst();
+        Files.writeString(outer.resolve("nginx.conf"), """
+                daemon off;
+                pid nginx.pid;
+                events {}
+                http {
+                    access_log off;
+                    client_body_temp_path body;
+                    proxy_temp_path proxy;
+                    fastcgi_temp_path fastcgi;
+                    uwsgi_temp_path uwsgi;
+                    scgi_temp_path scgi;
+                    server {
+                        listen 127.0.0.1:%d;
+                        location / {
+                            proxy_set_header Host $http_host;
+                            # The default is one memory page, which is larger on some processors.
+                            proxy_buffer_size 4k;
+                            proxy_pass http://127.0.0.1:%d;
+                        }
+                    }
+                }
+                """.formatted(port, httpPort()));
+        var command = List.of("nginx", "-e", "stderr", "-p", outer.toString(), "-c", "nginx.conf");
+        return launch(outer, List.of(port, port), command);
+    }
+
     /**
      * Starts nginx as compose does with FRONT_LISTEN=tls, in front of one to five nodes. It also serves the folder
      * {@link #files} at /files/.
