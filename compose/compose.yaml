@@ -317,6 +317,8 @@ services:
     security_opt: ["no-new-privileges:true"]
     environment:
       GF_SECURITY_ADMIN_PASSWORD__FILE: /run/secrets/grafana_password
+      # With compression, which Grafana 13 turns on, its memory use keeps growing (grafana/grafana#123017).
+      GF_SERVER_ENABLE_GZIP: "false"
       GF_USERS_ALLOW_SIGN_UP: "false"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
@@ -340,7 +342,7 @@ services:
       resources:
         limits:
           cpus: "1"
-          memory: 512m
+          memory: 1g
           pids: 256
     logging: *logging
 

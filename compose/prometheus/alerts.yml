@@ -32,6 +32,14 @@ groups:
         annotations:
           summary: "{{ $labels.node }} doesn't answer"
           runbook: docs/runbook.md#one-or-two-nodes-are-down
+      - alert: NodeMissing
+        # A Pending pod has no address, so it has no target for NodeAway to report.
+        expr: max(dlsms_members) - count(up{job="dlsms"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Members that Prometheus has no target for: {{ $value }}. Is a pod Pending?"
+          runbook: docs/runbook.md#one-or-two-nodes-are-down
       - alert: NodeTakesNoCalls
         expr: dlsms_grpc_takes_calls == 0
         for: 10s

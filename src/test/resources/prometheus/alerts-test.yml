@@ -10,6 +10,7 @@ tests:
       - {series: 'up{job="dlsms", node="n3"}', values: "1x60"}
       - {series: 'up{job="dlsms", node="n4"}', values: "1x60"}
       - {series: 'up{job="dlsms", node="n5"}', values: "1 0x60"}
+      - {series: 'dlsms_members{node="n1"}', values: "5x60"}
       - {series: 'dlsms_members_voting{node="n1"}', values: "5x60"}
       - {series: 'dlsms_raft_leader_known{node="n1"}', values: "1x60"}
     alert_rule_test:
@@ -20,6 +21,22 @@ tests:
             exp_annotations: {summary: "n5 doesn't answer", runbook: "docs/runbook.md#one-or-two-nodes-are-down"}
       - {eval_time: 2m, alertname: OneMoreStopsWrites}
       - {eval_time: 2m, alertname: NoLeader}
+      - {eval_time: 8m, alertname: NodeMissing}
+  - name: a pod is replaced within two minutes, and later stays Pending
+    interval: 1m
+    input_series:
+      - {series: 'up{job="dlsms", node="n1"}', values: "1x30"}
+      - {series: 'up{job="dlsms", node="n2"}', values: "1x30"}
+      - {series: 'up{job="dlsms", node="n3"}', values: "1 stale _ 1x6 stale"}
+      - {series: 'dlsms_members{node="n1"}', values: "3x30"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: NodeMissing}
+      - {eval_time: 9m, alertname: NodeMissing}
+      - eval_time: 20m
+        alertname: NodeMissing
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Members that Prometheus has no target for: 1. Is a pod Pending?", runbook: "docs/runbook.md#one-or-two-nodes-are-down"}
   - name: three of five nodes answer
     interval: 5s
     input_series:

@@ -337,6 +337,17 @@ class ComposeFileTest {
                         .isGreaterThanOrEqualTo(Version.parse(oldest)));
     }
 
+    /** 512 MB are Grafana's documented minimum, and its users report more with compression. */
+    @Test
+    void grafanaHasTwiceItsMinimumMemoryAndDoesNotCompress() {
+        var grafana = services.get("grafana");
+        var resources = ComposeFile.asMap(
+                ComposeFile.asMap(grafana.keys().get("deploy")).get("resources"));
+
+        assertThat(ComposeFile.asMap(resources.get("limits"))).containsEntry("memory", "1g");
+        assertThat(grafana.environment()).containsEntry("GF_SERVER_ENABLE_GZIP", "false");
+    }
+
     @Test
     void exampleEnvFileListsEveryVariableWithItsDefault() {
         var defaults = Pattern.compile("\\$\\{([A-Z_]+):-([^}]*)}")
