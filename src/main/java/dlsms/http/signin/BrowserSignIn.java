@@ -1,6 +1,7 @@
 package dlsms.http.signin;
 
 import dlsms.core.model.Refusal;
+import dlsms.feature.account.Accounts;
 import dlsms.feature.account.SignInFlow;
 import dlsms.http.AccountLinkCookie;
 import dlsms.http.MethodCaller;
@@ -10,6 +11,8 @@ import dlsms.integration.auth.ConfirmationTokens;
 import dlsms.integration.auth.Person;
 import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.CallerAddress;
+import dlsms.service.Blocking;
+import dlsms.service.Call;
 import dlsms.service.CallOrigin;
 import dlsms.service.grpc.DirectCalls;
 import dlsms.wire.v1.AccountServiceGrpc;
@@ -45,11 +48,15 @@ final class BrowserSignIn {
         String targetUrl(Optional<Session> session, String address);
     }
 
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+
     private final ConfirmationTokens confirmationTokens;
+    private final Accounts accounts;
     private final DirectCalls calls;
     private final Duration staySignedInMax;
 
-    BrowserSignIn(Tokens tokens, DirectCalls calls) {
+    BrowserSignIn(Tokens tokens, Accounts accounts, DirectCalls calls) {
+        this.accounts = accounts;
         this.confirmationTokens = tokens.confirmations();
         this.staySignedInMax = tokens.persistentSessionMax();
         this.calls = calls;
@@ -105,12 +112,20 @@ final class BrowserSignIn {
     }
 
     private void handleRefusal(RoutingContext context, Person person, String reason, String page, Redirect next) {
-        if (reason.equals(Refusal.LINK_NEEDS_PASSWORD.name()) && !SignInAttemptCookies.isKiosk(page)) {
-            confirmationTokens
-                    .issue(person, ConfirmationTokens.ACCOUNT_LINK_LIFETIME)
-                    .ifPresent(confirmationToken -> AccountLinkCookie.store(context, confirmationToken));
+        String address = withQuery(page, "refused=" + reason);
+        if (!reason.equals(Refusal.LINK_NEEDS_PASSWORD.name()) || SignInAttemptCookies.isKiosk(page)) {
+            redirect(context, next.targetUrl(Optional.empty(), address));
+            return;
         }
-        redirect(context, next.targetUrl(Optional.empty(), withQuery(page, "refused=" + reason)));
+        // The university may report hundreds of groups, which no cookie can hold.
+        Call read = Call.bySystem("", READ_TIMEOUT).withLocalRead();
+        var limited = CompletableFuture.supplyAsync(() -> accounts.withStorableGroups(read, person), Blocking::start);
+        onSuccess(context, limited, page, storable -> {
+            confirmationTokens
+                    .issue(storable, ConfirmationTokens.ACCOUNT_LINK_LIFETIME)
+                    .ifPresent(confirmationToken -> AccountLinkCookie.store(context, confirmationToken));
+            redirect(context, next.targetUrl(Optional.empty(), address));
+        });
     }
 
     /** Passes the future's result to {@code next} on the event loop. If the future fails, refuses the sign-in. */

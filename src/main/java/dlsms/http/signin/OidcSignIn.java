@@ -84,8 +84,10 @@ final class OidcSignIn {
                     page,
                     next -> signIn.signIn(context, result.person(), page, next));
         } else {
-            OidcSignOut.storeIdToken(context, result.idToken(), signIn.sessionLifetime(context, page));
-            signIn.signIn(context, result.person(), page);
+            signIn.signIn(context, result.person(), page, (session, address) -> {
+                OidcSignOut.storeIdToken(context, result, signIn.sessionLifetime(context, page));
+                return address;
+            });
         }
     }
 

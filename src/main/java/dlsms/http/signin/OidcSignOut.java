@@ -4,9 +4,12 @@ import dlsms.http.signin.BrowserSignIn.Redirect;
 import dlsms.integration.auth.OidcAuthenticator;
 import dlsms.integration.auth.OidcAuthenticator.Reauthentication;
 import dlsms.integration.auth.OidcAuthenticator.SignInResult;
+import dlsms.integration.auth.OidcAuthenticator.SignOutUrl;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.net.URI;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,11 +27,9 @@ final class OidcSignOut {
     private static final String STATE_PREFIX = "signed-out";
 
     /**
-     * The maximum length of an ID token to store; browsers drop longer cookies. Without the token, the account service
-     * asks the user to confirm the sign-out.
+     * Stands for an ID token that exceeds the {@link HeaderBudget}. Without the token or a logout hint, the account
+     * service asks the user to confirm the sign-out.
      */
-    private static final int TOKEN_CHARS_MAX = 3_800;
-
     private static final String TOO_LONG_MARKER = "-";
 
     /**
@@ -57,10 +58,20 @@ final class OidcSignOut {
                 : SignInCookie.LEFT.isSet(context) ? Reauthentication.IF_POSSIBLE : Reauthentication.NO;
     }
 
-    /** Stores the ID token in a cookie for the later sign-out. */
-    static void storeIdToken(RoutingContext context, String idToken, Duration lifetime) {
-        SignInCookie.ID_TOKEN.set(context, idToken.length() > TOKEN_CHARS_MAX ? TOO_LONG_MARKER : idToken, lifetime);
+    /** Stores the ID token in a cookie for the later sign-out. Call it after setting the session's cookies. */
+    static void storeIdToken(RoutingContext context, SignInResult result, Duration lifetime) {
         SignInCookie.LEFT.delete(context);
+        if (HeaderBudget.hasRoomFor(context, result.idToken())) {
+            SignInCookie.ID_TOKEN.set(context, result.idToken(), lifetime);
+            return;
+        }
+        SignInCookie.ID_TOKEN.set(context, TOO_LONG_MARKER, lifetime);
+        result.logoutHint()
+                .map(hint -> URLEncoder.encode(hint, StandardCharsets.UTF_8))
+                .filter(hint -> HeaderBudget.hasRoomFor(context, hint))
+                .ifPresentOrElse(
+                        hint -> SignInCookie.LOGOUT_HINT.set(context, hint, lifetime),
+                        () -> SignInCookie.LOGOUT_HINT.delete(context));
     }
 
     private void signOut(RoutingContext context) {
@@ -73,11 +84,28 @@ final class OidcSignOut {
         SignInCookie.LEFT.set(context);
         var address = authenticator.signOutUrl(
                 token.filter(text -> !text.equals(TOO_LONG_MARKER)),
+                SignInCookie.LOGOUT_HINT.take(context).flatMap(OidcSignOut::decode),
                 OidcSignIn.redirectUri(context),
                 STATE_PREFIX + page);
         var eventLoop = context.vertx().getOrCreateContext();
         address.whenComplete((logoutUrl, failure) -> eventLoop.runOnContext(nothing -> BrowserSignIn.redirect(
-                context, failure == null ? logoutUrl.map(Object::toString).orElse(page) : page)));
+                context,
+                failure == null ? logoutUrl.map(url -> fitting(context, url)).orElse(page) : page)));
+    }
+
+    private static Optional<String> decode(String cookieValue) {
+        try {
+            return Optional.of(URLDecoder.decode(cookieValue, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static String fitting(RoutingContext context, SignOutUrl url) {
+        String complete = url.withIdToken().toString();
+        return HeaderBudget.hasRoomFor(context, complete)
+                ? complete
+                : url.withoutIdToken().toString();
     }
 
     /** Returns whether a request is the redirect back from a sign-out. Some account services omit the state. */
@@ -102,15 +130,19 @@ final class OidcSignOut {
      */
     CompletableFuture<Redirect> signOutKiosk(RoutingContext context, SignInResult result, String page) {
         SignInCookie.LEFT.set(context);
-        if (!result.hasLogoutHint()) {
+        if (result.logoutHint().isEmpty()) {
             authenticator.signOut(result.idToken());
             return CompletableFuture.completedFuture(Redirect.TO_PAGE);
         }
         return authenticator
-                .signOutUrl(Optional.of(result.idToken()), OidcSignIn.redirectUri(context), STATE_PREFIX + page)
+                .signOutUrl(
+                        Optional.of(result.idToken()),
+                        result.logoutHint(),
+                        OidcSignIn.redirectUri(context),
+                        STATE_PREFIX + page)
                 .thenApply(end -> (session, address) -> {
                     SignInCookie.KIOSK_RESULT.set(context, address, KIOSK_SIGN_OUT_TIMEOUT);
-                    return end.map(URI::toString).orElse(address);
+                    return end.map(url -> fitting(context, url)).orElse(address);
                 });
     }
 }

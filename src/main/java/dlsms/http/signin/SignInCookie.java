@@ -18,6 +18,8 @@ import java.util.Optional;
 enum SignInCookie {
     /** The ID token, which tells an OpenID Connect provider whose session to end. */
     ID_TOKEN("dlsms_id_token", OidcSignOut.PATH),
+    /** The ID token's logout hint, URL-encoded. It is used if the token itself was too long to store. */
+    LOGOUT_HINT("dlsms_logout_hint", OidcSignOut.PATH),
     /** The user has signed in through CAS. */
     CAS("dlsms_cas", OidcSignOut.PATH),
     /** The user has signed in through the reverse proxy. */

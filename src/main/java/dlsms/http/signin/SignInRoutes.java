@@ -19,7 +19,7 @@ public final class SignInRoutes {
     }
 
     private static void addTo(Router router, Access access, DirectCalls calls) {
-        var signIn = new BrowserSignIn(access.tokens(), calls);
+        var signIn = new BrowserSignIn(access.tokens(), access.accounts(), calls);
         Access.SignInConfig methods = access.logIns().signInMethods();
         methods.university().ifPresent(authenticator -> new OidcSignIn(authenticator, signIn).addTo(router));
         methods.cas().ifPresent(server -> new CasSignIn(server, signIn, access).addTo(router));

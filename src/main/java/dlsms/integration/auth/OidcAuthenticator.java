@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,9 +85,12 @@ public final class OidcAuthenticator {
      * A person who has signed in at the account service.
      *
      * @param idToken the ID token, which identifies the session at the service when the person signs out
-     * @param hasLogoutHint whether the ID token allows a sign-out in the browser without a confirmation prompt
+     * @param logoutHint the ID token's hint, which allows a sign-out in the browser without a confirmation prompt
      */
-    public record SignInResult(Person person, String idToken, boolean hasLogoutHint) {}
+    public record SignInResult(Person person, String idToken, Optional<String> logoutHint) {}
+
+    /** The service's sign-out URL. With the ID token of a person in many groups, it may be too long to use. */
+    public record SignOutUrl(URI withIdToken, URI withoutIdToken) {}
 
     /**
      * Whether to ask for the password even if the browser already has a session at the account service, which may be
@@ -138,19 +142,24 @@ public final class OidcAuthenticator {
      * Returns the service's sign-out URL (OpenID Connect RP-Initiated Logout 1.0), or empty if the service has none.
      *
      * @param idToken the ID token of the user who signs out, if known
+     * @param logoutHint the hint to use if the ID token is unknown
      * @param redirectUri the URI to which the browser returns with the state; it must be registered for this purpose
      */
-    public CompletableFuture<Optional<URI>> signOutUrl(Optional<String> idToken, URI redirectUri, String state) {
+    public CompletableFuture<Optional<SignOutUrl>> signOutUrl(
+            Optional<String> idToken, Optional<String> logoutHint, URI redirectUri, String state) {
         return callRunner.run(() -> {
             URI endpoint = providerClient.metadata().getEndSessionEndpointURI();
             if (endpoint == null) {
                 return Optional.empty();
             }
             JWT token = idToken.isPresent() ? JWTParser.parse(idToken.get()) : null;
-            String hint = token == null ? null : token.getJWTClaimsSet().getStringClaim(LOGOUT_HINT_CLAIM);
-            return Optional.of(new LogoutRequest(
-                            endpoint, token, hint, providerClient.clientId(), redirectUri, new State(state), null)
-                    .toURI());
+            String hint = token == null
+                    ? logoutHint.orElse(null)
+                    : token.getJWTClaimsSet().getStringClaim(LOGOUT_HINT_CLAIM);
+            Function<JWT, URI> url = included -> new LogoutRequest(
+                            endpoint, included, hint, providerClient.clientId(), redirectUri, new State(state), null)
+                    .toURI();
+            return Optional.of(new SignOutUrl(url.apply(token), url.apply(null)));
         });
     }
 
@@ -191,7 +200,7 @@ public final class OidcAuthenticator {
             return new SignInResult(
                     config.claimMapping().toPerson(idClaims.getIssuer(), claims),
                     tokens.getIDToken().serialize(),
-                    idClaims.getClaim(LOGOUT_HINT_CLAIM) != null);
+                    Optional.ofNullable(idClaims.getClaim(LOGOUT_HINT_CLAIM)).map(Object::toString));
         });
     }
 

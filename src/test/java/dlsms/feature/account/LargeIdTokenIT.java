@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People in many groups have long ID tokens, which pass through nginx in cookies and redirects. */
+/** People in many groups have long ID tokens, which pass through proxies in cookies and redirects. */
 @Tier.All
 class LargeIdTokenIT {
 
@@ -32,11 +32,12 @@ class LargeIdTokenIT {
         assumeTrue(Nginx.isThere(), "no nginx here");
         int port = FreePorts.address().getPort();
         try (var nginx = Nginx.start(List.of(new Nginx.Ports(port, port)));
-                var campus = new StrictOidcProvider("http://127.0.0.1:" + nginx.httpPort() + "/sign-in/done");
+                var outer = nginx.startOuterProxy();
+                var campus = new StrictOidcProvider("http://127.0.0.1:" + outer.httpPort() + "/sign-in/done");
                 var node = WebNode.of(folder, port, client(campus))) {
-            String site = "http://127.0.0.1:" + nginx.httpPort();
+            String site = "http://127.0.0.1:" + outer.httpPort();
             var stored = new ArrayList<Integer>();
-            for (int chars = 1_500; chars < 3_000; chars += 100) {
+            for (int chars = 1_000; chars < 3_000; chars += 50) {
                 campus.knows(Map.of("uid", "s" + chars, "displayName", "Ada Meyer", "groups", "g".repeat(chars)));
                 cookies.clear();
 
@@ -46,7 +47,7 @@ class LargeIdTokenIT {
                 assertThat(follow(node, site + "/sign-out?to=/"))
                         .startsWith(campus.issuer().toString());
             }
-            assertThat(stored).anyMatch(length -> length > 3_650);
+            assertThat(stored).anyMatch(length -> length > 2_400);
         }
     }
 

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,9 @@ class UniversitySignInFlowTest {
 
     private static final String STATUS = "return (await fetch('/v1/sessions/current')).status";
 
+    /** A proxy's buffer of 4 KiB, less the status line and the headers that proxies before it add. */
+    private static final int HEADER_BYTES_MAX = 3_900;
+
     private StrictOidcProvider campus;
     private WebNode node;
 
@@ -36,7 +41,7 @@ class UniversitySignInFlowTest {
         int port = FreePorts.address().getPort();
         campus = new StrictOidcProvider("http://127.0.0.1:" + port + "/sign-in/done");
         campus.knows(Map.of("uid", List.of("a.meyer"), "displayName", "Ada Meyer", "affiliation", "member"));
-        var claims = ClaimMapping.parse("student_id=uid,name=displayName,staff=affiliation:library");
+        var claims = ClaimMapping.parse("student_id=uid,name=displayName,group=groups,staff=affiliation:library");
         node = WebNode.of(
                 folder,
                 port,
@@ -67,6 +72,7 @@ class UniversitySignInFlowTest {
                     .collect(Collectors.joining("; "));
             HttpResponse<String> answer = node.send(
                     sent.isEmpty() ? node.request(path) : node.request(path).header("Cookie", sent));
+            assertThat(headerBytes(answer)).as(path).isLessThan(HEADER_BYTES_MAX);
             answer.headers().allValues("Set-Cookie").forEach(each -> {
                 String[] cookie = each.split(";")[0].split("=", 2);
                 cookies.remove(cookie[0]);
@@ -83,6 +89,67 @@ class UniversitySignInFlowTest {
             URI back = URI.create(answer.headers().firstValue("Location").orElseThrow());
             return back.getRawPath() + "?" + back.getRawQuery();
         }
+    }
+
+    private static int headerBytes(HttpResponse<String> response) {
+        return response.headers().map().entrySet().stream()
+                .flatMap(header -> header.getValue().stream().map(value -> header.getKey() + ": " + value + "\r\n"))
+                .mapToInt(String::length)
+                .sum();
+    }
+
+    private static List<String> groups(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> new UUID(0, number).toString())
+                .toList();
+    }
+
+    @Test
+    void headersFitIntoAProxysBufferWithAnyNumberOfGroups() {
+        for (String name : List.of("Ada Meyer", "梅".repeat(200))) {
+            for (int count : new int[] {0, 10, 20, 25, 30, 35, 40, 53, 70, 500}) {
+                campus.knows(Map.of(
+                        "sub",
+                        name,
+                        "uid",
+                        "s" + name.length(),
+                        "displayName",
+                        name,
+                        "groups",
+                        groups(count),
+                        "login_hint",
+                        "O.a+b/c= d"));
+                var phone = new Visitor();
+                assertThat(phone.goes(phone.signsIn(phone.goes("/sign-in?to=/&stay=yes"))))
+                        .isEqualTo("/?signed-in");
+                assertThat(phone.goes("/sign-out?to=/")).contains("/end?", "logout_hint=O.a%2Bb%2Fc%3D+d");
+                assertThat(phone.cookies).doesNotContainKeys("dlsms_id_token", "dlsms_logout_hint");
+
+                var kiosk = new Visitor();
+                assertThat(kiosk.goes(kiosk.signsIn(kiosk.goes("/sign-in?to=/hall%3Fkiosk"))))
+                        .contains("/end?", "logout_hint=O.a%2Bb%2Fc%3D+d");
+            }
+        }
+    }
+
+    @Test
+    void personInManyGroupsCanLinkAnAccountAndKeepsTheGroupThatTheRulesName() {
+        List<String> groups = groups(500);
+        JsonCalls staff = JsonCalls.staff(node);
+        staff.ok("POST /v1/bookingRules:set", "{'group':'" + groups.getLast() + "','minutes_max':60}");
+        campus.knows(Map.of("uid", "S2021001", "groups", groups));
+        var visitor = new Visitor();
+
+        assertThat(visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/"))))
+                .isEqualTo("/?refused=LINK_NEEDS_PASSWORD");
+        var link = node.request("/v1/sessions")
+                .header("Cookie", "dlsms_confirmed=" + visitor.cookies.get("dlsms_confirmed"));
+        assertThat(node.send(WebNode.post(link, "{\"password\":\"password123\"}"))
+                        .statusCode())
+                .isEqualTo(200);
+
+        assertThat(staff.get("/v1/users/student:S2021001").get("groups").toString())
+                .contains(groups.getFirst(), groups.getLast());
     }
 
     @Test
