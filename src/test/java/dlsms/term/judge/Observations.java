@@ -106,7 +106,9 @@ final class Observations {
             }
         }
         step.changes(Seat.class).stream()
-                .filter(change -> change.record().details().retired())
+                .filter(change -> change.record().details().retired()
+                        || change.before().stream().anyMatch(seat -> seat.isClosedByStaff(now))
+                                && !change.record().isClosedByStaff(now))
                 .forEach(change -> brokenSeats.remove(change.record().id()));
         if (step.command() instanceof LibraryCommand.EndSeatReport end) {
             occupiedSeats.remove(end.seat());

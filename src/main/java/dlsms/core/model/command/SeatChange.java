@@ -78,22 +78,23 @@ public record SeatChange(
 
     /**
      * Returns the changed seat. A change to the closures also removes the seat's past closures, and the end of
-     * maintenance also ends an open-ended closure that has begun.
+     * maintenance also ends an open-ended closure that has begun. Staff who open a closed seat again, in either way,
+     * have dealt with its report.
      */
     public Seat applyTo(Seat before, Instant now) {
-        Seat seat = maintenance.orElse(true) ? before : reopen(before, now);
-        return closing.filter(closure -> !closure.removesAll())
+        Seat seat = maintenance.orElse(true) ? before : withoutOpenEndedClosure(before, now);
+        Seat after = closing.filter(closure -> !closure.removesAll())
                 .map(closure -> applyTo(seat).withClosures(mergeClosures(seat, closure, now)))
                 .orElseGet(() -> applyTo(seat));
+        return before.isClosedByStaff(now) && !after.isClosedByStaff(now)
+                ? after.with(after.details().report().filter(report -> !report.isOpenEnded()))
+                : after;
     }
 
-    /** Staff who open a closed seat again have dealt with its report. */
-    private static Seat reopen(Seat seat, Instant now) {
-        Seat reopened = seat.withClosures(seat.details().closings().stream()
+    private static Seat withoutOpenEndedClosure(Seat seat, Instant now) {
+        return seat.withClosures(seat.details().closings().stream()
                 .filter(each -> !(each.isOpenEnded() && each.slot().contains(now)))
                 .toList());
-        boolean wasClosed = seat.maintenance() || !reopened.equals(seat);
-        return reopened.with(seat.details().report().filter(report -> !(wasClosed && report.isOpenEnded())));
     }
 
     private static List<SeatDetails.Closure> mergeClosures(Seat seat, SeatDetails.Closure closure, Instant now) {

@@ -15,6 +15,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.SeatReport;
@@ -129,6 +130,25 @@ class SeatReportTest {
         campus.changes(TABLE, SeatChange.builder().maintenance(false).build());
 
         assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
+    }
+
+    @Test
+    void removingTheCurrentClosureEndsTheReportAndRemovingAPlannedOneDoesNot() {
+        reportsBroken(ann, TABLE);
+        Instant now = library.now();
+        Instant tomorrow = now.plus(Duration.ofDays(1));
+        changeClosure(new SeatDetails.Closure(new Slot(now, now.plus(Duration.ofHours(3))), ""));
+        changeClosure(SeatDetails.Closure.openEnded(tomorrow, ""));
+        changeClosure(SeatDetails.Closure.removalOf(tomorrow));
+        assertThat(library.state.seatIndex().reportedSeats()).hasSize(1);
+
+        changeClosure(SeatDetails.Closure.removalOf(now));
+
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
+    }
+
+    private void changeClosure(SeatDetails.Closure closure) {
+        campus.changes(TABLE, SeatChange.builder().closing(closure).build());
     }
 
     @Test
