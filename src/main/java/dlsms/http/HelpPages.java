@@ -1,5 +1,7 @@
 package dlsms.http;
 
+import dlsms.service.Blocking;
+import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -8,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Serves the {@link Manual} without sign-in. Must be called on the event loop.
+ * Serves and searches the {@link Manual} without sign-in. Must be called on the event loop.
  *
  * <p>Pages are rendered on request, so the build only copies docs/.
  */
@@ -16,10 +18,12 @@ final class HelpPages {
 
     /** Forbids scripts. Allows inline styles, because the architecture diagram has some. */
     private static final String SECURITY_POLICY = "default-src 'none'; img-src 'self'; style-src 'self' 'unsafe-inline'"
-            + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+            + "; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     /** Caches files by path. Only existing files are added, so its size is limited. */
     private final Map<String, GeneratedFile> files = new ConcurrentHashMap<>();
+
+    private final LazyValue<HelpSearch> search = new LazyValue<>(() -> new HelpSearch(HelpSection.readAll()));
 
     void addTo(Router router) {
         router.route().order(StaticPages.ROUTE_ORDER).handler(this::handle);
@@ -34,10 +38,27 @@ final class HelpPages {
             context.next();
         } else if (StaticPages.READ_METHODS.contains(context.request().method())) {
             StaticPages.putPageHeaders(context, SECURITY_POLICY);
-            files.computeIfAbsent(path.get(), HelpPages::file).send(context);
+            String query = address.equals(Manual.ADDRESS)
+                    ? String.join(" ", context.queryParam("q")).strip()
+                    : "";
+            if (query.isEmpty()) {
+                files.computeIfAbsent(path.get(), HelpPages::file).send(context);
+            } else {
+                sendResults(context, query.substring(0, Math.min(query.length(), HelpHtml.QUERY_CHARS_MAX)));
+            }
         } else {
             context.fail(405);
         }
+    }
+
+    private void sendResults(RoutingContext context, String query) {
+        Future.fromCompletionStage(
+                        Blocking.computeShared(() -> ResponseBody.of(HelpHtml.renderResults(
+                                        query, search.get().find(query)))
+                                .precompute()),
+                        context.vertx().getOrCreateContext())
+                .onSuccess(page -> Responses.sendCacheable(context, Responses.HTML, page, "no-cache"))
+                .onFailure(context::fail);
     }
 
     private static GeneratedFile file(String path) {

@@ -12,9 +12,9 @@ final class Manual {
 
     static final String ADDRESS_WITHOUT_SLASH = "/help";
     static final String ADDRESS = ADDRESS_WITHOUT_SLASH + "/";
+    static final String CONTENTS_PAGE = "README.md";
 
     private static final String RESOURCE_FOLDER = "manual/";
-    private static final String CONTENTS_PAGE = "README.md";
     private static final String PAGE_SUFFIX = ".md";
     private static final Pattern PATH = Pattern.compile("(?:[a-z0-9-]+/){0,3}[A-Za-z0-9-]+\\.[a-z]+");
 

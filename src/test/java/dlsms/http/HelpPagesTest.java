@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node serves the whole manual without sign-in, and nothing else from its jar. */
@@ -23,6 +26,7 @@ class HelpPagesTest extends SingleNodeTestBase {
 
     private static final Path DOCS = Path.of("docs");
     private static final Pattern LINK = Pattern.compile("<(?:a|img|link) [^>]*?(?:href|src)=\"([^\"]+)\"");
+    private static final Pattern RESULT = Pattern.compile("<li><a href=\"([^\"]+)\"");
 
     /** Health checks name a section without "docs/". */
     private static final Pattern PRINTED_ADDRESS =
@@ -104,6 +108,58 @@ class HelpPagesTest extends SingleNodeTestBase {
                 .startsWith("default-src 'none'")
                 .doesNotContain("script-src");
         assertThat(page.body()).contains("<title>Runbook</title>", "<table", "<html lang=\"en\">", "in English");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fire alarm, /help/guide/closing#fire-alarm-wi-fi-failure-or-another-emergency",
+        "Can we take payments or fines?, /help/reference/not-included",
+        "LOCKER, /help/guide/lockers",
+        "closing days, /help/guide/closing",
+        "kubernetes, /help/running/kubernetes"
+    })
+    @SharedNode
+    void searchHasTheSubjectAmongItsFirstResults(String query, String address) {
+        assertThat(resultsFor(query)).allMatch(this::isServed).hasSizeLessThanOrEqualTo(HelpSearch.RESULTS_MAX);
+        assertThat(resultsFor(query).stream().limit(3))
+                .anyMatch(each -> each.toString().startsWith(address));
+    }
+
+    @Test
+    @SharedNode
+    void searchCoversEverySectionOfEveryPage() throws IOException {
+        List<HelpSection> sections = HelpSection.readAll();
+
+        assertThat(sections).allMatch(each -> isServed(URI.create(each.address())));
+        assertThat(files(DOCS).stream()
+                        .map(file -> DOCS.relativize(file).toString())
+                        .filter(Manual::isPage))
+                .filteredOn(
+                        path -> sections.stream().noneMatch(each -> each.path().equals(path)))
+                .containsExactly(Manual.CONTENTS_PAGE);
+    }
+
+    @Test
+    @SharedNode
+    void searchedTextStaysTextAndIsLimited() {
+        assertThat(search("\"><zzq>%s").body())
+                .contains("value=\"&quot;&gt;&lt;zzq&gt;%s\"")
+                .doesNotContain("<zzq>");
+        assertThat(search("z".repeat(1_000)).body())
+                .contains("none of these words", "z".repeat(HelpHtml.QUERY_CHARS_MAX))
+                .doesNotContain("z".repeat(HelpHtml.QUERY_CHARS_MAX + 1));
+        assertThat(search(" ").body()).isEqualTo(get("/help/").body());
+    }
+
+    private HttpResponse<String> search(String query) {
+        return get("/help/?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
+    }
+
+    private List<URI> resultsFor(String query) {
+        return RESULT.matcher(search(query).body())
+                .results()
+                .map(found -> URI.create(found.group(1)))
+                .toList();
     }
 
     @Test
