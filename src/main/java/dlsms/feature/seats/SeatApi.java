@@ -53,8 +53,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Implements the gRPC service dlsms.v1.SeatService. */
 public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
@@ -75,8 +73,6 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
             new IdentityCache<>(CACHED_RESPONSES_MAX, RoomTimesProtos::toProto);
     private final IdentityCache<List<Seats.SeatView>, ListSeatsResponse> listResponseCache =
             new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::toListResponse);
-    private final IdentityCache<List<Seats.SeatView>, Map<Scope, Long>> areaSizeCache =
-            new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::countByArea);
     private final IdentityCache<SeatFeed.Change, SeatsChange> changeProtoCache =
             new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::toProto);
 
@@ -146,18 +142,9 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     }
 
     private List<Area> buildAreas(Call call, String branch) {
-        var filter = new Seats.Filter(branch, "", Optional.empty(), Optional.empty(), false, List.of(), false);
-        List<Seats.SeatView> found = findInKnownBranch(call, filter, Optional.empty());
-        return buildAreas(found, places.all(call.withLocalRead()));
-    }
-
-    private static Map<Scope, Long> countByArea(List<Seats.SeatView> seats) {
-        return seats.stream()
-                .collect(Collectors.groupingBy(view -> Scope.of(view.seat()), TreeMap::new, Collectors.counting()));
-    }
-
-    private List<Area> buildAreas(List<Seats.SeatView> found, Map<Scope, PlaceDetails> details) {
-        return areaSizeCache.get(found).entrySet().stream()
+        Map<Scope, Integer> seatCounts = seats.countByArea(call, branch);
+        Map<Scope, PlaceDetails> details = places.all(call.withLocalRead());
+        return seatCounts.entrySet().stream()
                 .map(each -> SeatProtos.area(each.getKey(), each.getValue(), details).toBuilder()
                         .setRevision(Revisions.ofPlace(Optional.ofNullable(details.get(each.getKey()))))
                         .build())

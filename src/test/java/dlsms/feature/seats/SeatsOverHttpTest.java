@@ -6,7 +6,9 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +70,23 @@ class SeatsOverHttpTest extends SingleNodeTestBase {
         }
         assertThat(node.send(node.byStaff("/v1/branches/New%20Library/areas")).body())
                 .containsSubsequence("Floor 1\"", "Floor 2\"", "Floor 10\"");
+    }
+
+    @Test
+    void areasCountTheirSeatsWithoutRetiredOnes() {
+        JsonCalls staff = JsonCalls.staff(node);
+        List<String> ids = Stream.of("Hall", "Hall", "Hall", "Attic")
+                .map(area -> staff.ok("POST /v1/branches/Annex/seats", "{'area':'" + area + "'}"))
+                .map(seat -> seat.get("id").getAsString())
+                .toList();
+        ids.subList(2, 4).forEach(id -> staff.ok("PATCH /v1/seats/" + id, "{'retired':true}"));
+
+        assertThat(staff.get("/v1/branches/annex/areas").getAsJsonArray("areas").asList())
+                .map(JsonElement::getAsJsonObject)
+                .map(area -> area.get("id").getAsString() + ": " + area.get("seat_count"))
+                .containsExactly("Hall: 2");
+        ids.subList(0, 2).forEach(id -> staff.ok("PATCH /v1/seats/" + id, "{'retired':true}"));
+        assertThat(staff.outcome("GET /v1/branches/Annex/areas", "")).isEqualTo("BRANCH_UNKNOWN");
     }
 
     @Test

@@ -132,6 +132,17 @@ public final class PlaceNames {
         return !following.isEmpty() && following.firstKey().branch().equals(branch);
     }
 
+    /**
+     * Returns the number of seats that are not retired, for each area that has some.
+     *
+     * @param branch a branch's id, or empty for all branches
+     */
+    public SortedMap<Scope, Integer> activeSeatCounts(String branch) {
+        var counts = new TreeMap<>(activeSeatCounts);
+        counts.keySet().removeIf(area -> !branch.isEmpty() && !area.branch().equals(branch));
+        return counts;
+    }
+
     /** Returns a loan place's area and label, for a refusal. */
     public String titleOf(LoanPlace place) {
         return names().areaName(new Scope(place.branch(), place.area())) + " / " + place.label();
