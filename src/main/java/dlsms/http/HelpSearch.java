@@ -33,9 +33,11 @@ final class HelpSearch {
     /** @param excerpt the section's passage that fits best; may be empty */
     record Result(HelpSection section, String excerpt) {}
 
-    private record Entry(HelpSection section, Map<String, Long> counts, int length) {}
+    private record Passage(String text, Set<String> stems) {}
 
-    private record Scored(HelpSection section, double score) {}
+    private record Entry(HelpSection section, List<Passage> passages, Map<String, Long> counts, int length) {}
+
+    private record Scored(Entry entry, double score) {}
 
     private final List<Entry> entries;
     private final Map<String, Long> sectionCounts;
@@ -51,17 +53,20 @@ final class HelpSearch {
         String headings = (section.pageTitle() + " " + section.heading() + " ").repeat(HEADING_WEIGHT);
         List<String> stems =
                 stems(headings + String.join(" ", section.passages())).toList();
-        return new Entry(section, count(stems.stream()), stems.size());
+        List<Passage> passages = section.passages().stream()
+                .map(text -> new Passage(text, stems(text).collect(Collectors.toUnmodifiableSet())))
+                .toList();
+        return new Entry(section, passages, count(stems.stream()), stems.size());
     }
 
     List<Result> find(String query) {
         Set<String> stems = stems(query).filter(sectionCounts::containsKey).collect(Collectors.toSet());
         return entries.stream()
-                .map(entry -> new Scored(entry.section(), score(entry, stems)))
+                .map(entry -> new Scored(entry, score(entry, stems)))
                 .filter(each -> each.score() > 0)
                 .sorted(Comparator.comparingDouble(Scored::score).reversed())
                 .limit(RESULTS_MAX)
-                .map(each -> new Result(each.section(), excerpt(each.section(), stems)))
+                .map(each -> new Result(each.entry().section(), excerpt(each.entry(), stems)))
                 .toList();
     }
 
@@ -87,13 +92,13 @@ final class HelpSearch {
         return Math.log((entries.size() + 1) / (sectionCounts.get(stem) + 0.5));
     }
 
-    private String excerpt(HelpSection section, Set<String> stems) {
-        return section.passages().stream()
-                .max(Comparator.comparingDouble(passage -> stems(passage)
-                        .distinct()
-                        .filter(stems::contains)
+    private String excerpt(Entry entry, Set<String> stems) {
+        return entry.passages().stream()
+                .max(Comparator.comparingDouble(passage -> stems.stream()
+                        .filter(passage.stems()::contains)
                         .mapToDouble(this::rarity)
                         .sum()))
+                .map(Passage::text)
                 .orElse("");
     }
 
