@@ -13,10 +13,10 @@ import dlsms.core.rules.context.OpeningPeriods;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,8 +42,8 @@ public final class BookingDays {
     private final Policy policy;
     private final Calendar calendar;
     private final List<LocalDate> days;
-    private final Map<LocalDate, BookingRules> rulesByDay = new HashMap<>();
-    private final Map<LocalDate, Optional<Instant>> drawTimes = new HashMap<>();
+    private final Map<LocalDate, BookingRules> rulesByDay = new TreeMap<>();
+    private final Map<LocalDate, Optional<Instant>> drawTimes = new TreeMap<>();
 
     /**
      * Takes from the state what the days depend on, which is cheap.
