@@ -141,13 +141,22 @@ public final class Inputs {
     public static LocalDate date(String field, String text) {
         try {
             LocalDate date = LocalDate.parse(text.strip());
-            if (date.getYear() < 1 || date.getYear() > 9_999) {
+            if (!isInRange(date)) {
                 throw badDate(field, text);
             }
             return date;
         } catch (DateTimeParseException _) {
             throw badDate(field, text);
         }
+    }
+
+    /** Checks the far end of a period that a field's value implies, such as the last of a number of days. */
+    public static Optional<Failure> staysInRange(String field, LocalDate farEnd) {
+        return require(isInRange(farEnd), field, field + " leads to a day outside the years 1 to 9999");
+    }
+
+    private static boolean isInRange(LocalDate date) {
+        return Times.isInRange(Times.ASSUME_UTC.apply(date.atStartOfDay()));
     }
 
     private static FailureException badDate(String field, String text) {

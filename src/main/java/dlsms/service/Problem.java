@@ -2,9 +2,12 @@ package dlsms.service;
 
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.value.Excerpt;
 import dlsms.core.model.value.Times;
 import dlsms.integration.auth.AccountProblem;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,7 +17,7 @@ import java.util.TreeMap;
  * reason is listed in docs/api/api.md.
  *
  * @param reason the machine-readable error code
- * @param text a one-line, human-readable message
+ * @param text a one-line, human-readable message. It and the details are shortened, because they may quote input
  * @param details machine-readable details, by name
  * @param retryMillis the delay before a retry, or 0 if unspecified
  */
@@ -29,6 +32,13 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
 
     /** A call has exceeded its time limit. */
     public static final Problem DEADLINE_EXCEEDED = of(Kind.UNAVAILABLE, "OUTCOME_UNKNOWN", "It took too long");
+
+    public Problem {
+        text = Excerpt.of(text);
+        details = new LinkedHashMap<>(details);
+        details.replaceAll((_, value) -> Excerpt.of(value));
+        details = Collections.unmodifiableMap(details);
+    }
 
     /** The category of an error, which determines its gRPC and HTTP status codes. */
     public enum Kind {

@@ -12,10 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,48 +25,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that the server requires exactly the fields that the OpenAPI document marks as required. */
 class RequiredFieldsTest {
 
-    /** Sample JSON values, keyed by field or by method and field. Other fields get a generated string. */
-    private static final Map<String, String> SAMPLES = new HashMap<>(Map.of(
-            "seat_id", "3",
-            "reservation_id", "1",
-            "entry_id", "1",
-            "user", "\"me\"",
-            "branch", "\"Main Library\"",
-            "area", "\"Silent Study Zone\"",
-            "member", "\"n9\"",
-            "id", "\"n9\"",
-            "address", "\"127.0.0.1:9\"",
-            "file", "\"QkVHSU46VkNBTEVOREFSCkVORDpWQ0FMRU5EQVIK\""));
-
     private static WebNode node;
+    private static SampleValues samples;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         node = WebNode.withSampleData(folder);
-        String from = "\"" + node.testNode.clock.now().plus(1, ChronoUnit.DAYS) + "\"";
-        SAMPLES.putAll(
-                Map.of("accept", "true", "approve", "true", "kind", "\"GATE\"", "direction", "\"IN\"", "time", from));
-        String until = "\"" + node.testNode.clock.now().plus(25, ChronoUnit.HOURS) + "\"";
-        SAMPLES.put("start_time", from);
-        SAMPLES.put("end_time", until);
-        SAMPLES.put("preferences", "[{\"seat_id\":6}]");
-        SAMPLES.putAll(Map.of("from_date", "\"2027-04-01\"", "day_count", "7"));
-        SAMPLES.put("seat_count", "1");
-        SAMPLES.put("user_ids", "[9]");
-        SAMPLES.put("AcceptTerms.version", "1");
-        SAMPLES.put("ReportSeatProblem.kind", "\"BROKEN\"");
-        Stream.of("place_id", "loan_id", "allocation_id").forEach(field -> SAMPLES.put(field, "1"));
-        SAMPLES.putAll(Map.of("place_ids", "[1]", "out_of_order", "true", "AddLoanPlaces.kind", "\"SEAT\""));
-        SAMPLES.putAll(Map.of("first_day", "\"2027-04-01\"", "last_day", "\"2027-09-30\""));
-        String source = "{'name':'Lotto','url':'https://example.org','time':%s}".formatted(until);
-        String terms = "{'title':'T','branch':'B','first_day':'2027-04-01','last_day':'2027-09-30',";
-        SAMPLES.put(
-                "terms",
-                (terms + "'apply_until_time':%s,'number':%s,'substitute':%s}")
-                        .formatted(from, source, source)
-                        .replace('\'', '"'));
-        SAMPLES.put("changes", "[{\"reservation_id\":1,\"cancel\":true}]");
-        SAMPLES.put("reservations", "[{\"seat_id\":5,\"start_time\":%s,\"end_time\":%s}]".formatted(from, until));
+        samples = new SampleValues(node.testNode.clock.now());
     }
 
     @AfterAll
@@ -133,8 +95,7 @@ class RequiredFieldsTest {
     }
 
     private static JsonElement sample(HttpBinding binding, String field) {
-        String own = binding.method().getName() + "." + field;
-        return OpenApiValidator.sample(SAMPLES.containsKey(own) ? own : field, SAMPLES);
+        return samples.of(binding.method(), field);
     }
 
     private static String encoded(JsonElement value) {

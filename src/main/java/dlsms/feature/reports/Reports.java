@@ -205,6 +205,7 @@ public final class Reports {
         var branchHistory = new BranchHistory(input.present(), gateway.machine().history()::availabilityChanges);
         LocalDate last = days.last().orElseGet(() -> branchHistory.days("").day(now));
         LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_DEFAULT - 1L));
+        Inputs.check(Inputs.staysInRange("last_day", first));
         if (first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)) {
             throw Inputs.badValue(
                     "first_day", "first_day is not after last_day, and at most " + DAYS_MAX + " days before it");

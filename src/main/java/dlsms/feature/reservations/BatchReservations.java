@@ -21,6 +21,8 @@ import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -141,6 +143,7 @@ public final class BatchReservations {
         Slot slot = LocalPeriod.of(first, zone).plusDays(7L * weeks).toSlot(zone);
         // A start in the skipped hour moves forward, and may reach the end. The slot then keeps its length.
         Instant end = slot.length().isPositive() ? slot.end() : slot.start().plus(first.length());
+        Inputs.check(Inputs.staysInRange("weeks", LocalDate.ofInstant(end, ZoneOffset.UTC)));
         return new SeatTime(requested.seat(), new Slot(slot.start(), end));
     }
 }

@@ -66,6 +66,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                     settings.readEffectiveHours(incoming.read(), request.getBranch(), request.getArea());
             LocalDate first = OpeningHoursProtos.parseOptionalDate("from_date", request.getFromDate())
                     .orElse(place.today());
+            Inputs.check(Inputs.staysInRange("day_count", first.plusDays(dayCount - 1L)));
             return days(place.calendar(), first, dayCount);
         });
     }

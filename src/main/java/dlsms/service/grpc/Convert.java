@@ -3,6 +3,7 @@ package dlsms.service.grpc;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.Times;
 import dlsms.service.Inputs;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -13,7 +14,8 @@ public final class Convert {
 
     private Convert() {}
 
-    public static Timestamp timestamp(Instant moment) {
+    public static Timestamp timestamp(Instant unclamped) {
+        Instant moment = Times.clamp(unclamped);
         return Timestamp.newBuilder()
                 .setSeconds(moment.getEpochSecond())
                 .setNanos(moment.getNano())

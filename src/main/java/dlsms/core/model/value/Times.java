@@ -13,7 +13,7 @@ public final class Times {
 
     private static final int CHARS_MAX = 40;
     private static final Instant RANGE_START = Instant.parse("0001-01-01T00:00:00Z");
-    private static final Instant RANGE_END = Instant.parse("+10000-01-01T00:00:00Z");
+    private static final Instant RANGE_LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
 
     private static final String FORMAT_TEMPLATE = "0000-00-00 00:00:00.000000";
     private static final int LENGTH_WITHOUT_FRACTION = 19;
@@ -56,9 +56,11 @@ public final class Times {
     }
 
     /**
-     * Formats a time as {@code 2025-10-11 14:00:00}, plus {@code .123456} if it has a fraction. Years 0 to 9999 only.
+     * Formats a time as {@code 2025-10-11 14:00:00}, plus {@code .123456} if it has a fraction. It is first
+     * {@linkplain #clamp clamped}.
      */
-    public static String format(Instant moment) {
+    public static String format(Instant unclamped) {
+        Instant moment = clamp(unclamped);
         LocalDateTime time = LocalDateTime.ofEpochSecond(moment.getEpochSecond(), moment.getNano(), ZoneOffset.UTC);
         int micros = time.getNano() / 1_000;
         byte[] buffer = FORMAT_TEMPLATE.getBytes(StandardCharsets.ISO_8859_1);
@@ -73,8 +75,17 @@ public final class Times {
         return new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
     }
 
-    private static boolean isInRange(Instant moment) {
-        return !moment.isBefore(RANGE_START) && moment.isBefore(RANGE_END);
+    /** Returns whether the time is in the years 1 to 9999, which are all that the API can represent. */
+    public static boolean isInRange(Instant moment) {
+        return !moment.isBefore(RANGE_START) && !moment.isAfter(RANGE_LAST);
+    }
+
+    /** Returns the nearest time in range. One that is derived from input, such as its day's end, may lie outside. */
+    public static Instant clamp(Instant moment) {
+        if (isInRange(moment)) {
+            return moment;
+        }
+        return moment.isBefore(RANGE_START) ? RANGE_START : RANGE_LAST;
     }
 
     /** Writes the number's digits right-aligned into the buffer, ending just before the index {@code end}. */

@@ -21,6 +21,7 @@ import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.CardNumber;
+import dlsms.core.model.value.Excerpt;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
@@ -145,7 +146,7 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                 .map(line -> line.cell(STATUS))
                 .distinct()
                 .filter(word -> StudentStatus.parse(word).isEmpty())
-                .map(word -> "'" + ImportReport.abbreviate(word) + "'")
+                .map(word -> "'" + Excerpt.of(word) + "'")
                 .toList();
         String effect = table.columns().contains(GROUP.name()) ? "" : "are read as groups and ";
         return unknownStatuses.isEmpty()
@@ -208,7 +209,7 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                         !PeopleColumns.repair(ProfileField.GROUP, group).isEmpty()
                                 && !existingKeys.contains(TypedText.comparisonKey(group)))
                 .sorted(Comparator.comparing(sizes::get))
-                .map(group -> "'" + ImportReport.abbreviate(group) + "'")
+                .map(group -> "'" + Excerpt.of(group) + "'")
                 .toList();
         return newGroups.isEmpty()
                 ? file
@@ -280,9 +281,8 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                 || !PeopleColumns.repair(ProfileField.EMAIL, email).isEmpty()) {
             return Optional.empty();
         }
-        String text = ImportReport.abbreviate("'" + email + "' is not an email address, and is ignored");
-        return Optional.of(
-                new ImportReport.Conflict(line.row(), ImportReport.abbreviate(line.cell(STUDENT_ID)), text, false));
+        String text = Excerpt.of("'" + email + "' is not an email address, and is ignored");
+        return Optional.of(new ImportReport.Conflict(line.row(), Excerpt.of(line.cell(STUDENT_ID)), text, false));
     }
 
     @Override
@@ -333,8 +333,8 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                         .groups()
                         .map(listed -> added.filter(name -> !listed.contains(name)))
                         .filter(kept -> !kept.isEmpty())
-                        .map(kept -> ImportReport.abbreviate(
-                                "stays in the groups that staff have added: " + GroupCells.format(kept)));
+                        .map(kept ->
+                                Excerpt.of("stays in the groups that staff have added: " + GroupCells.format(kept)));
     }
 
     private Optional<String> findKeptBlock(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {

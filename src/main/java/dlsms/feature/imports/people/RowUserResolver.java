@@ -8,9 +8,9 @@ import static dlsms.feature.imports.table.PeopleColumns.STUDENT_ID;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
 import dlsms.core.model.value.CardNumber;
+import dlsms.core.model.value.Excerpt;
 import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
-import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.MangledNumbers;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
@@ -93,7 +93,7 @@ public final class RowUserResolver {
 
     /** Returns the row's name, ID, email address and card, so that staff can contact somebody who has no account. */
     public static String describePerson(SheetFile.Line line) {
-        return ImportReport.abbreviate(Stream.of(NAME, STUDENT_ID, EMAIL, CARD)
+        return Excerpt.of(Stream.of(NAME, STUDENT_ID, EMAIL, CARD)
                 .map(line::cell)
                 .filter(cell -> !cell.isEmpty())
                 .collect(Collectors.joining(", ")));

@@ -19,13 +19,13 @@ import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.PlaceDirectory;
+import dlsms.core.model.value.Excerpt;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.ActiveStatusWords;
 import dlsms.feature.imports.table.CellReader;
-import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.MangledNumbers;
 import dlsms.feature.imports.table.RecordTable;
 import dlsms.feature.imports.table.SeatColumns;
@@ -196,7 +196,7 @@ public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat
         return table.withoutRows(
                 line -> line.cell(LIBCAL_SPACE_TYPE).equalsIgnoreCase("C")
                         || CellReader.parseBoolean(line.cell(LIBCAL_SPACE_TYPE)).orElse(false),
-                line -> " (the container '" + ImportReport.abbreviate(line.cell(LABEL)) + "')");
+                line -> " (the container '" + Excerpt.of(line.cell(LABEL)) + "')");
     }
 
     @Override

@@ -3,6 +3,7 @@ package dlsms.feature.imports.table;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.Calendars;
+import dlsms.core.model.value.Excerpt;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
 import dlsms.integration.sheet.Column;
@@ -147,7 +148,7 @@ public final class CellReader {
 
     public void reportProblem(int row, String column, String text) {
         problemCount += 1;
-        problems.add(new ImportReport.Problem(row, column, ImportReport.abbreviate(text)));
+        problems.add(new ImportReport.Problem(row, column, Excerpt.of(text)));
         skippedRows.recordProblem(problems.getLast());
         if (problems.size() > 2 * ImportReport.LISTED_MAX) {
             keepFirstProblems();

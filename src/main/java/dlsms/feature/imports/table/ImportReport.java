@@ -131,9 +131,6 @@ public record ImportReport(
     /** The maximum number of changes or problems listed in a report. */
     public static final int LISTED_MAX = 1_000;
 
-    /** The maximum length of a problem's text, which may quote a cell. */
-    private static final int TEXT_CHARS_MAX = 500;
-
     /** The effect that importing has on a record. */
     public enum Kind {
         ADDED,
@@ -196,17 +193,6 @@ public record ImportReport(
             String format, List<String> ignoredTitles, List<Change> changes, Counts counts, List<Problem> problems) {
         return new ImportReport(
                 format, ignoredTitles, changes, counts, problems, false, List.of(), Columns.NONE, Review.NONE);
-    }
-
-    /**
-     * Shortens a long problem text by omitting its middle. The end is kept because such a text first quotes a cell and
-     * then explains the problem.
-     */
-    public static String abbreviate(String text) {
-        int half = TEXT_CHARS_MAX / 2;
-        return text.length() <= TEXT_CHARS_MAX
-                ? text
-                : text.substring(0, half) + "…" + text.substring(text.length() - half);
     }
 
     /** Returns whether the file has no problems and can be imported. */

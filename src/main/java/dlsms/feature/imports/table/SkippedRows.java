@@ -1,5 +1,6 @@
 package dlsms.feature.imports.table;
 
+import dlsms.core.model.value.Excerpt;
 import dlsms.integration.sheet.SheetFile;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -111,7 +112,7 @@ public final class SkippedRows {
 
     private static ImportReport.Problem merge(ImportReport.Problem first, ImportReport.Problem next) {
         return new ImportReport.Problem(
-                first.row(), first.column(), ImportReport.abbreviate(first.text() + "; " + formatProblem(next)));
+                first.row(), first.column(), Excerpt.of(first.text() + "; " + formatProblem(next)));
     }
 
     private static String formatProblem(ImportReport.Problem problem) {

@@ -97,6 +97,12 @@ class TimesTest {
     }
 
     @Test
+    void formatClampsTimesOutOfRange() {
+        assertThat(Times.format(Instant.parse("+10001-06-01T00:00:00Z"))).isEqualTo("9999-12-31 23:59:59.999999");
+        assertThat(Times.format(Instant.parse("0000-12-31T10:00:00Z"))).isEqualTo("0001-01-01 00:00:00");
+    }
+
+    @Test
     void errorMessageDescribesTheExpectedFormat() {
         assertThat(Times.errorMessage("start_time"))
                 .isEqualTo("start_time is not a time: ISO 8601 expected, such as 2025-10-11T14:00:00");
