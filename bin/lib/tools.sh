@@ -71,6 +71,7 @@ get_tools() {
   need_conda actionlint "the workflows" actionlint=1.7.12
   command -v redis-server >/dev/null || fetch redis/usr/bin/redis-server redis-server redis-tools ||
     skip "the cache in Redis" redis-server
+  fetch pgbouncer/usr/sbin/pgbouncer pgbouncer || skip "PostgreSQL behind a pooler" pgbouncer
   fetch slapd/usr/sbin/slapd slapd || skip "sign-in with a real LDAP directory" slapd
   need "command -v tinyproxy" "the outgoing proxy" tinyproxy-bin
   need "/usr/bin/python3 -c 'import uvicorn, httptools'" "webhooks to a real receiver" python3-uvicorn python3-httptools

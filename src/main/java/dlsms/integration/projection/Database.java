@@ -7,35 +7,38 @@ import java.util.List;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
-import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 
 /**
  * The connection pool for PostgreSQL. It connects on first use, and then creates or migrates the tables. Thread-safe; a
  * call may block for up to {@link #SOCKET_TIMEOUT}.
+ *
+ * <p>No setting, lock or prepared statement outlives its transaction, so the server may be behind a pooler in
+ * transaction mode.
  */
 final class Database implements AutoCloseable {
 
-    /** The pool size: one connection for the projector, one for queries and two for migrations. */
+    /** The pool size: one connection for the projector, and the others for queries. */
     private static final int CONNECTIONS_MAX = 4;
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** A connection that is silent for this long is considered dead. */
-    static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
     // These timeouts keep a hung or disconnected process from holding locks indefinitely. The server ends a session
     // that is idle in a transaction. A session that waits for a lock gives up and retries.
-    private static final String SESSION_INIT_SQL =
-            "SET idle_in_transaction_session_timeout = '5s'; SET lock_timeout = '5s'; "
-                    + "SET timezone = 'UTC'; SET statement_timeout = ";
+    private static final String BEGIN_SQL = """
+            SET TRANSACTION ISOLATION LEVEL %s; SET LOCAL idle_in_transaction_session_timeout = '5s';
+            SET LOCAL lock_timeout = '5s'; SET LOCAL statement_timeout = '25s'; SET LOCAL timezone = 'UTC'""";
 
-    private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(25);
+    private static final String READ_COMMITTED = "READ COMMITTED";
+    private static final String REPEATABLE_READ = "REPEATABLE READ";
 
     private final HikariDataSource pool;
     private final Jdbi jdbi;
-    private final SchemaMigrator migrator;
+    private final List<String> migrationLocations;
     private volatile boolean isMigrated;
 
     Database(PostgresUrl url, String nodeName) {
@@ -44,16 +47,12 @@ final class Database implements AutoCloseable {
 
     /** @param migrationLocations the locations of the migration scripts */
     Database(PostgresUrl url, String nodeName, List<String> migrationLocations) {
-        pool = createPool(url, nodeName, STATEMENT_TIMEOUT, SOCKET_TIMEOUT);
+        pool = createPool(url, nodeName);
         jdbi = Jdbi.create(pool);
-        migrator = new SchemaMigrator(
-                migrationLocations,
-                pool,
-                () -> createPool(url, nodeName, SchemaMigrator.MIGRATION_TIMEOUT, SchemaMigrator.MIGRATION_TIMEOUT));
+        this.migrationLocations = migrationLocations;
     }
 
-    private static HikariDataSource createPool(
-            PostgresUrl url, String nodeName, Duration statementTimeout, Duration socketTimeout) {
+    private static HikariDataSource createPool(PostgresUrl url, String nodeName) {
         var config = new HikariConfig();
         config.setPoolName("postgres");
         config.setJdbcUrl(url.jdbcUrl());
@@ -64,10 +63,8 @@ final class Database implements AutoCloseable {
         config.setIdleTimeout(IDLE_TIMEOUT.toMillis());
         config.setConnectionTimeout(CONNECT_TIMEOUT.plusSeconds(1).toMillis());
         config.setInitializationFailTimeout(-1); // PostgreSQL need not be reachable yet
-        config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
-        config.setConnectionInitSql(SESSION_INIT_SQL + statementTimeout.toMillis());
         setDefaultParameters(config, url, nodeName);
-        config.addDataSourceProperty("socketTimeout", Long.toString(socketTimeout.toSeconds()));
+        config.addDataSourceProperty("socketTimeout", Long.toString(SOCKET_TIMEOUT.toSeconds()));
         return new HikariDataSource(config);
     }
 
@@ -76,6 +73,7 @@ final class Database implements AutoCloseable {
         config.addDataSourceProperty("ApplicationName", "dlsms-" + nodeName);
         config.addDataSourceProperty("connectTimeout", Long.toString(CONNECT_TIMEOUT.toSeconds()));
         config.addDataSourceProperty("tcpKeepAlive", "true");
+        config.addDataSourceProperty("prepareThreshold", "0");
         config.addDataSourceProperty("reWriteBatchedInserts", "true");
         if (url.hasMultipleHosts()) {
             config.addDataSourceProperty("targetServerType", "primary");
@@ -86,18 +84,30 @@ final class Database implements AutoCloseable {
     /** Runs {@code work} in a transaction, which commits if it returns and rolls back if it throws. */
     <R> R inTransaction(Function<Handle, R> work) {
         migrate();
-        return jdbi.inTransaction(work::apply);
+        return transact(READ_COMMITTED, work);
     }
 
     /** Runs {@code work} in a transaction whose reads all see the same snapshot. */
     <R> R inSnapshot(Function<Handle, R> work) {
         migrate();
-        return jdbi.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, work::apply);
+        return transact(REPEATABLE_READ, work);
+    }
+
+    /** Like {@link #inTransaction}, but for the migrations themselves. */
+    <R> R withoutMigrating(Function<Handle, R> work) {
+        return transact(READ_COMMITTED, work);
+    }
+
+    private <R> R transact(String isolation, Function<Handle, R> work) {
+        return jdbi.inTransaction(handle -> {
+            handle.execute(BEGIN_SQL.formatted(isolation));
+            return work.apply(handle);
+        });
     }
 
     private synchronized void migrate() {
         if (!isMigrated) {
-            migrator.migrate();
+            new SchemaMigrator(migrationLocations, this).migrate();
             isMigrated = true;
         }
     }
@@ -111,7 +121,6 @@ final class Database implements AutoCloseable {
     /** Closes the pool, aborting any work in progress. */
     @Override
     public void close() {
-        migrator.close();
         pool.close();
     }
 }

@@ -12,7 +12,7 @@ public enum ProjectionState {
     REBUILDING,
     /** PostgreSQL is unreachable or rejects writes. The projector keeps retrying. */
     AWAY,
-    /** The database holds another cluster's rows. This state raises an alarm. */
+    /** The database holds another cluster's rows, or its encoding is not UTF8. This state raises an alarm. */
     REFUSED,
     /** The database found overlapping reservations for a seat. This raises an alarm, and only a rebuild clears it. */
     STOPPED;

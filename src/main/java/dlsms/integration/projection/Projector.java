@@ -146,6 +146,9 @@ final class Projector implements AutoCloseable {
             cachedPosition = Optional.empty();
             // Starting again supersedes the other node's rebuild, so the pause must grow until one of them can finish.
             backOff(SUPERSEDED_BACKOFF_MAX);
+        } catch (UnsuitableDatabaseException e) {
+            refuse(e.getMessage(), "");
+            backOff(context.limits().backoffMax());
         } catch (RuntimeException | Error e) {
             if (!isClosing()) {
                 onFailure(e);
@@ -170,7 +173,10 @@ final class Projector implements AutoCloseable {
         }
         ProjectionPosition position = loadPosition(cluster.get());
         if (!position.clusterId().equals(cluster.get())) {
-            refuseForeignDatabase(position, cluster.get());
+            refuse(
+                    "the database holds the rows of cluster " + position.clusterId() + ", this is cluster "
+                            + cluster.get(),
+                    ": see bin/dlsms projection rebuild --adopt");
             return false;
         }
         overlapStop = overlapStop.filter(found -> found.stillApplies(position));
@@ -207,12 +213,10 @@ final class Projector implements AutoCloseable {
         cachedAtNanos = System.nanoTime();
     }
 
-    private void refuseForeignDatabase(ProjectionPosition position, String ownClusterId) {
-        String problem =
-                "the database holds the rows of cluster " + position.clusterId() + ", this is cluster " + ownClusterId;
+    private void refuse(String problem, String logHint) {
         if (status.state() != ProjectionState.REFUSED || isLogDue()) {
             lastLoggedNanos = System.nanoTime();
-            LOG.error("event=projection-refused {}: see bin/dlsms projection rebuild --adopt", problem);
+            LOG.error("event=projection-refused {}{}", problem, logHint);
         }
         setState(ProjectionState.REFUSED, problem);
     }

@@ -1,85 +1,97 @@
 package dlsms.integration.projection;
 
-import com.zaxxer.hikari.HikariDataSource;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
-import javax.sql.DataSource;
+import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.MigrationInfoService;
+import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
-import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
+import org.flywaydb.core.api.output.MigrateResult;
+import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the tables and views, or migrates those of an earlier release. */
-final class SchemaMigrator implements AutoCloseable {
+final class SchemaMigrator {
 
     static final List<String> MIGRATION_LOCATIONS = List.of("classpath:dlsms/projection");
 
     /** The timeout of one migration statement. Indexing years of history can take a long time. */
-    static final Duration MIGRATION_TIMEOUT = Duration.ofHours(1);
+    private static final Duration MIGRATION_TIMEOUT = Duration.ofHours(1);
+
+    /** Flyway reads its scripts between statements, which takes long on a busy machine. */
+    private static final String ALLOW_PAUSES = "SET LOCAL idle_in_transaction_session_timeout = '1min'";
+
+    /** Flyway's own lock doesn't cover the creation of the schema. The key is "dlsms" in ASCII. */
+    private static final String AWAIT_OTHER_NODES = """
+            SET LOCAL lock_timeout = '1min'; SELECT pg_advisory_xact_lock(x'646c736d73'::bigint);
+            SET LOCAL lock_timeout = '5s'""";
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaMigrator.class);
 
     private final List<String> migrationLocations;
-    private final DataSource checkPool;
-    private final Supplier<HikariDataSource> migrationPoolFactory;
-    private volatile boolean isClosed;
-    private volatile HikariDataSource activePool;
+    private final Database database;
+
+    SchemaMigrator(List<String> migrationLocations, Database database) {
+        this.migrationLocations = migrationLocations;
+        this.database = database;
+    }
 
     /**
-     * @param checkPool connections with short timeouts, used to check for pending migrations
-     * @param migrationPoolFactory creates the connections that run migrations, with the timeout {@link
-     *     #MIGRATION_TIMEOUT}
+     * Runs pending migrations. Nodes that migrate at the same time wait for each other.
+     *
+     * @throws UnsuitableDatabaseException before any change, if the database can't store all characters
      */
-    SchemaMigrator(
-            List<String> migrationLocations, DataSource checkPool, Supplier<HikariDataSource> migrationPoolFactory) {
-        this.migrationLocations = migrationLocations;
-        this.checkPool = checkPool;
-        this.migrationPoolFactory = migrationPoolFactory;
-    }
-
-    /** Runs pending migrations. Not thread-safe. Nodes that migrate at the same time wait for each other. */
     void migrate() {
-        MigrationInfo[] pendingMigrations =
-                configureFlyway(checkPool).load().info().pending();
-        if (pendingMigrations.length == 0) {
+        MigrationInfoService migrations = database.withoutMigrating(handle -> {
+            handle.execute(ALLOW_PAUSES);
+            requireUtf8(handle);
+            return configureFlyway(handle).load().info();
+        });
+        List<MigrationVersion> pending =
+                Stream.of(migrations.pending()).map(MigrationInfo::getVersion).toList();
+        if (pending.isEmpty()) {
             return;
         }
-        LOG.info("event=projection-tables-updating migrations={}", pendingMigrations.length);
-        try (HikariDataSource connections = migrationPoolFactory.get()) {
-            activePool = connections;
-            if (!isClosed) {
-                var views = new ViewUpdateCallback(pendingMigrations[pendingMigrations.length - 1].getVersion());
-                configureFlyway(connections).callbacks(views).load().migrate();
-            }
+        LOG.info("event=projection-tables-updating migrations={}", pending.size());
+        var views = new ViewUpdateCallback(pending.getLast());
+        // Existing tables have readers, so each migration commits and releases its locks before the next one begins.
+        for (MigrationVersion target : migrations.current() == null ? List.of(pending.getLast()) : pending) {
+            database.withoutMigrating(handle -> migrateTo(handle, target, views));
         }
-        LOG.info("event=projection-tables-updated migrations={}", pendingMigrations.length);
+        LOG.info("event=projection-tables-updated migrations={}", pending.size());
     }
 
-    private FluentConfiguration configureFlyway(DataSource connections) {
-        FluentConfiguration configuration = Flyway.configure()
-                .dataSource(connections)
+    // SQL_ASCII is no exception: its jsonb rejects escaped characters, and it can't search without regard to case.
+    private static void requireUtf8(Handle handle) {
+        String encoding =
+                handle.createQuery("SHOW server_encoding").mapTo(String.class).one();
+        if (!encoding.equals("UTF8")) {
+            throw new UnsuitableDatabaseException("the database has the encoding " + encoding
+                    + ", but needs UTF8: see the section Setup in docs/running/postgresql.md");
+        }
+    }
+
+    private MigrateResult migrateTo(Handle handle, MigrationVersion target, ViewUpdateCallback views) {
+        try {
+            // The pool resets this when it gets the connection back.
+            handle.getConnection().setNetworkTimeout(Runnable::run, (int) MIGRATION_TIMEOUT.toMillis());
+        } catch (SQLException e) {
+            throw new IllegalStateException("the connection is closed", e);
+        }
+        handle.execute(ALLOW_PAUSES + "; SET LOCAL statement_timeout = " + MIGRATION_TIMEOUT.toMillis());
+        handle.execute(AWAIT_OTHER_NODES);
+        return configureFlyway(handle).target(target).callbacks(views).load().migrate();
+    }
+
+    private FluentConfiguration configureFlyway(Handle handle) {
+        return Flyway.configure()
+                .dataSource(EnclosingTransaction.asDataSource(handle.getConnection()))
                 .defaultSchema("projection")
                 .createSchemas(true)
                 .locations(migrationLocations.toArray(String[]::new));
-        // Make Flyway use a session lock instead of a transactional lock. A transactional lock is held by a separate
-        // transaction, which is idle while the migrations run. PostgreSQL ends an idle transaction after five seconds,
-        // so any longer migration would fail on every attempt.
-        configuration
-                .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
-                .setTransactionalLock(false);
-        return configuration;
-    }
-
-    /** Aborts a running migration. Thread-safe. */
-    @Override
-    public void close() {
-        isClosed = true;
-        HikariDataSource connections = activePool;
-        if (connections != null) {
-            connections.close();
-        }
     }
 }

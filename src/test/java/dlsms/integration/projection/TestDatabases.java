@@ -35,17 +35,29 @@ final class TestDatabases {
     }
 
     /** Creates an empty database whose owner has no other privileges. */
-    static synchronized Fresh fresh() {
+    static Fresh fresh() {
+        return fresh("UTF8");
+    }
+
+    static synchronized Fresh fresh(String encoding) {
         String name = "library" + ++made;
         var fresh = new Fresh(server().getPort(), name);
         var admin = new Fresh(server().getPort(), "postgres");
         admin.run("CREATE ROLE " + name + " LOGIN");
-        admin.run("CREATE DATABASE " + name + " OWNER " + name);
+        fresh.recreate(encoding);
         return fresh;
     }
 
     /** @param name the name of both the database and its owner */
     record Fresh(int port, String name) {
+
+        /** Replaces the database with an empty one. It has the locale C, which knows the case of only A to Z. */
+        void recreate(String encoding) {
+            var admin = new Fresh(port, "postgres");
+            admin.run("DROP DATABASE IF EXISTS " + name + " (FORCE)");
+            admin.run("CREATE DATABASE %1$s OWNER %1$s TEMPLATE template0 LOCALE 'C' ENCODING '%2$s'"
+                    .formatted(name, encoding));
+        }
 
         PostgresUrl url() {
             return url(port);
