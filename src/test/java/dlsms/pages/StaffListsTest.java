@@ -59,9 +59,10 @@ class StaffListsTest {
     @Test
     void activityLogCanBeSearched() {
         browser.open(node.uri("/staff#log"));
-        browser.fill("#content input[name=query]", "librarian UserRegistered" + Keys.ENTER);
-        browser.await("#log-summary", "1 event ·");
-        browser.await(".happened li:only-child", "Lena Librarian");
+        browser.fill("#content input[name=reason]", "librarian" + Keys.ENTER);
+        browser.await("#log-summary", "No activity");
+        browser.pressText("Show all");
+        browser.await(".happened li", "Lena Librarian");
     }
 
     @Test
@@ -88,10 +89,14 @@ class StaffListsTest {
     /** The file contains only the search results, and no cell is treated as a formula. */
     @Test
     void activityLogCanBeDownloaded() {
+        String change = "{\"card\":\"4711\",\"reason\":\"New card\"}";
+        assertThat(Librarian.ask(node, WebNode.patch(node.byStaff("/v1/users/3"), change))
+                        .statusCode())
+                .isEqualTo(200);
         browser.open(node.uri("/staff#log"));
-        browser.fill("#content input[name=query]", "librarian UserRegistered" + Keys.ENTER);
+        browser.fill("#content input[name=reason]", "new CARD" + Keys.ENTER);
         browser.await("#log-summary", "1 event ·");
-        browser.await(".happened li:only-child", "Lena Librarian");
+        browser.await(".happened li:only-child", "Charlie");
         browser.ask("window.saved = []; const make = URL.createObjectURL;"
                 + "URL.createObjectURL = blob => { blob.text().then(text => saved.push(text)); return make(blob); }");
         browser.pressText("Download");
@@ -100,7 +105,7 @@ class StaffListsTest {
                 .hasSize(2)
                 .last()
                 .asString()
-                .contains("Lena Librarian");
+                .contains("Charlie", "New card");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dlsms.feature.account.Accounts;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
 import dlsms.integration.projection.AuditQuery.RowPosition;
+import dlsms.integration.projection.SearchWords;
 import dlsms.service.Blocking;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Page;
@@ -18,10 +19,8 @@ import dlsms.wire.v1.ListSeatStaysResponse;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Implements the gRPC service dlsms.v1.AuditService. */
 public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
@@ -67,7 +66,8 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
 
     /** Builds a query for one row more than the page size. The extra row shows whether there is a next page. */
     private AuditQuery buildQuery(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
-        List<String> words = Stream.of(request.getQuery().strip().split("\\s+")).toList();
+        SearchWords words = SearchWords.of(request.getQuery());
+        SearchWords reasonWords = SearchWords.of(request.getReason());
         Optional<RowPosition> beforePosition = RowPosition.parse(page.after());
         Optional<Integer> seat = Optional.of(request.getSeatId()).filter(id -> id != 0);
         if (beforePosition.isEmpty() && !page.after().isEmpty()) {
@@ -77,7 +77,7 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
         Instant from = request.hasStartTime()
                 ? Convert.instant("start_time", request.getStartTime())
                 : until.minus(PERIOD_DEFAULT);
-        return new AuditQuery(from, until, user, seat, words, beforePosition, page.size() + 1);
+        return new AuditQuery(from, until, user, seat, words, reasonWords, beforePosition, page.size() + 1);
     }
 
     private static ListAuditEntriesResponse toResponse(Page page, AuditLog.SearchResult searchResult) {

@@ -8,6 +8,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.feature.reservations.Reservations;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
+import dlsms.integration.projection.SearchWords;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.FailureException;
@@ -91,7 +92,8 @@ public final class SeatStays {
                 last.plus(Duration.ofHours(1)),
                 Optional.empty(),
                 Optional.of(seat.value()),
-                List.of(),
+                SearchWords.NONE,
+                SearchWords.NONE,
                 Optional.empty(),
                 EVENTS_MAX);
         try {

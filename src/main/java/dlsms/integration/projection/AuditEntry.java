@@ -5,7 +5,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.core.model.Cause;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -132,6 +134,26 @@ public record AuditEntry(
         return Optional.ofNullable(record.get(field))
                 .filter(JsonElement::isJsonPrimitive)
                 .map(JsonElement::getAsInt);
+    }
+
+    /** Returns the text that {@link AuditSearch} searches in PostgreSQL. */
+    String searchText() {
+        return String.join(
+                " ",
+                actorName,
+                event,
+                before.map(AuditEntry::formatAsJsonb).orElse(""),
+                after.map(AuditEntry::formatAsJsonb).orElse(""),
+                reason);
+    }
+
+    // PostgreSQL prints spaces between the fields, and sorts them by the length of their names.
+    private static String formatAsJsonb(String record) {
+        return parseJson(record).entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(
+                        Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())))
+                .map(field -> "\"" + field.getKey() + "\": " + field.getValue())
+                .collect(Collectors.joining(", ", "{", "}"));
     }
 
     /** Returns a string that lists the changed fields, or all fields of a new record. */

@@ -1,7 +1,6 @@
 package dlsms.integration.projection;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,7 +9,8 @@ import java.util.Optional;
  * @param until the end of the time range, exclusive
  * @param user matches rows that this user caused or is the subject of; empty matches all
  * @param seat matches rows about the seat with this number; empty matches all
- * @param words words that must all occur in the row, ignoring case
+ * @param words words that must all occur in the row
+ * @param reasonWords words that must all occur in the row's reason
  * @param before matches only rows older than this position
  * @param rowsMax the maximum number of rows, newest first
  */
@@ -19,7 +19,8 @@ public record AuditQuery(
         Instant until,
         Optional<Integer> user,
         Optional<Integer> seat,
-        List<String> words,
+        SearchWords words,
+        SearchWords reasonWords,
         Optional<RowPosition> before,
         int rowsMax) {
 

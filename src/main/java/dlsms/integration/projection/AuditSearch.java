@@ -24,7 +24,7 @@ final class AuditSearch {
                         (after->>'offered_seat_id')::integer, (before->>'offered_seat_id')::integer,
                         (after->>'freed_seat_id')::integer)
                     OR jsonb_exists(after, 'has_power') AND (after->>'id')::integer = :seat)
-                AND concat_ws(' ', actor, event, before, after, reason) ILIKE ALL (:words)
+                AND concat_ws(' ', actor, event, before, after, reason) ~ ALL (:words) AND reason ~ ALL (:reasonWords)
             ORDER BY log_index DESC, ordinal DESC LIMIT :rows""";
 
     private AuditSearch() {}
@@ -38,10 +38,8 @@ final class AuditSearch {
                 .bind("ordinal", before.ordinal())
                 .bind("user", query.user().orElse(0))
                 .bind("seat", query.seat().orElse(0))
-                .bindArray(
-                        "words",
-                        String.class,
-                        query.words().stream().map(AuditSearch::toLikePattern).toList())
+                .bindArray("words", String.class, query.words().toSqlPatterns())
+                .bindArray("reasonWords", String.class, query.reasonWords().toSqlPatterns())
                 .bind("rows", query.rowsMax())
                 .map((row, context) -> new AuditEntry(
                         new AuditQuery.RowPosition(row.getLong("log_index"), row.getInt("ordinal")),
@@ -54,10 +52,5 @@ final class AuditSearch {
                         row.getString("reason"),
                         row.getInt("other_seat_id")))
                 .list();
-    }
-
-    /** Returns a LIKE pattern that matches the word anywhere, with its wildcard characters escaped. */
-    private static String toLikePattern(String word) {
-        return "%" + SqlValues.sanitize(word).replaceAll("[\\\\%_]", "\\\\$0") + "%";
     }
 }

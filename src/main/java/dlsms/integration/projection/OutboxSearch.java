@@ -20,7 +20,6 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.storage.Outbox;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -124,7 +123,8 @@ public final class OutboxSearch {
         return IntStream.range(0, end)
                 .filter(ordinal -> matchesFilters(entry, entry.events().get(ordinal), query))
                 .mapToObj(ordinal -> toAuditEntry(entry, ordinal, reason).withoutErasedUsers(isErased))
-                .filter(row -> containsAllWords(row, query.words()))
+                .filter(row -> query.reasonWords().occurIn(row.reason()))
+                .filter(row -> query.words().isEmpty() || query.words().occurIn(row.searchText()))
                 .toList();
     }
 
@@ -193,17 +193,5 @@ public final class OutboxSearch {
                 .flatMap(other -> affectedSeats(events.get(other)).findFirst())
                 .map(SeatId::value)
                 .orElse(0);
-    }
-
-    private static boolean containsAllWords(AuditEntry row, List<String> words) {
-        String text = String.join(
-                        " ",
-                        row.actorName(),
-                        row.event(),
-                        row.before().orElse(""),
-                        row.after().orElse(""),
-                        row.reason())
-                .toLowerCase(Locale.ROOT);
-        return words.stream().allMatch(word -> text.contains(word.toLowerCase(Locale.ROOT)));
     }
 }

@@ -7,6 +7,7 @@ import dlsms.core.rules.AllocatedBytes;
 import dlsms.engine.raft.NodeId;
 import dlsms.integration.projection.AuditQuery;
 import dlsms.integration.projection.OutboxSearch;
+import dlsms.integration.projection.SearchWords;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -76,7 +77,14 @@ class OutboxSearchTest {
     private List<Long> indexesBefore(long index, int rowsMax) {
         var before = Optional.of(new AuditQuery.RowPosition(index, 0));
         var query = new AuditQuery(
-                Instant.EPOCH, Instant.MAX, Optional.empty(), Optional.empty(), List.of(), before, rowsMax);
+                Instant.EPOCH,
+                Instant.MAX,
+                Optional.empty(),
+                Optional.empty(),
+                SearchWords.NONE,
+                SearchWords.NONE,
+                before,
+                rowsMax);
         return search.find(query, 2 * ENTRIES, user -> false).stream()
                 .map(row -> row.position().index())
                 .toList();

@@ -148,7 +148,7 @@ class AuditLogOverHttpTest {
             browser.await("#log-summary", "Latest ");
             browser.pressText("Show more");
             browser.await(".happened li", "The servers were set up");
-            browser.fill("#content input[name=query]", "card LOST");
+            browser.fill("#content input[name=reason]", "card LOST");
             browser.fill("#content input[name=who]", "S2021001");
             browser.press("#content form button");
             browser.await(".happened li:only-child", "somebody blocked Alice Johnson: Card lost");

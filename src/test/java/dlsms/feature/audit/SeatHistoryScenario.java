@@ -96,6 +96,9 @@ final class SeatHistoryScenario {
                     .isEqualTo("A5");
             assertThat(move.getAsJsonObject("seat").get("label").getAsString()).isEqualTo("A9");
         });
+        assertThat(entries("reason=LAMP")).hasSize(2);
+        assertThat(entries("query=alice")).isNotEmpty();
+        assertThat(entries("reason=alice")).isEmpty();
         assertThat(entries("query=charlie")).isEmpty();
         assertThat(entries("user=" + ERASED).toString())
                 .contains("UserRegistered", "SatDown")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -119,7 +120,14 @@ class AuditLogTest {
 
     private List<String> found(Optional<Integer> user, String... words) {
         var query = new AuditQuery(
-                StandaloneLibrary.START, LATER, user, Optional.empty(), List.of(words), Optional.empty(), 100);
+                StandaloneLibrary.START,
+                LATER,
+                user,
+                Optional.empty(),
+                SearchWords.of(String.join(" ", words)),
+                SearchWords.NONE,
+                Optional.empty(),
+                100);
         return projection.searchAudit(query).stream()
                 .map(each -> each.event() + ": " + each.describeChanges())
                 .toList();
@@ -146,18 +154,79 @@ class AuditLogTest {
     }
 
     @Test
+    void postgresFindsTheSameRowsAsTheOutbox() {
+        for (String name : List.of("Özlem Şahin", "İlker Işık", "Οδυσσέας", "Жанна [a-z]+ 𐐀")) {
+            site.library.apply(new LibraryCommand.Register("N" + name.codePointAt(0), name, "$2b$hash", Role.STUDENT));
+        }
+        site.library.apply(new LibraryCommand.Cancel(new ReservationId(2)), "ÜBELKEIT");
+        site.caughtUp();
+
+        for (String words : List.of(
+                "özlem ŞAHIN", "ilker IŞIK", "ΟΔΥΣΣΈΑΣ", "жанна", "[A-Z]+", "𐐨", "übelkeit", "\"name\": \"özlem")) {
+            assertThat(foundInBoth(words, "")).as(words).hasSize(1);
+        }
+        for (String words : List.of("ozlem", "\"name\":\"özlem", ".*", "\\d", "\0")) {
+            assertThat(foundInBoth(words, "")).as(words).isEmpty();
+        }
+        assertThat(foundInBoth("{\"id\": 2,", "")).isNotEmpty();
+        assertThat(foundInBoth("", "übel")).hasSize(1);
+        assertThat(foundInBoth("", "özlem")).isEmpty();
+    }
+
+    private List<AuditQuery.RowPosition> foundInBoth(String words, String reasonWords) {
+        var query = new AuditQuery(
+                StandaloneLibrary.START,
+                LATER,
+                Optional.empty(),
+                Optional.empty(),
+                SearchWords.of(words),
+                SearchWords.of(reasonWords),
+                Optional.empty(),
+                100);
+        var outbox = new OutboxSearch(site.library.source("n1").outbox());
+        List<AuditQuery.RowPosition> found =
+                projection.searchAudit(query).stream().map(AuditEntry::position).toList();
+        assertThat(outbox.find(query, site.library.applied(), _ -> false))
+                .map(AuditEntry::position)
+                .as(words)
+                .isEqualTo(found);
+        return found;
+    }
+
+    @Test
     void pagingReturnsEachAuditEntryInOrder() {
         var all = projection.searchAudit(new AuditQuery(
-                StandaloneLibrary.START, LATER, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), 100));
+                StandaloneLibrary.START,
+                LATER,
+                Optional.empty(),
+                Optional.empty(),
+                SearchWords.NONE,
+                SearchWords.NONE,
+                Optional.empty(),
+                100));
         Optional<AuditQuery.RowPosition> at = Optional.empty();
         for (AuditEntry each : all) {
             var next = projection.searchAudit(new AuditQuery(
-                    StandaloneLibrary.START, LATER, Optional.empty(), Optional.empty(), List.of(), at, 1));
+                    StandaloneLibrary.START,
+                    LATER,
+                    Optional.empty(),
+                    Optional.empty(),
+                    SearchWords.NONE,
+                    SearchWords.NONE,
+                    at,
+                    1));
             assertThat(next).containsExactly(each);
             at = AuditQuery.RowPosition.parse(each.position().toString());
         }
         assertThat(projection.searchAudit(new AuditQuery(
-                        LATER, LATER.plusSeconds(1), Optional.empty(), Optional.empty(), List.of(), at, 1)))
+                        LATER,
+                        LATER.plusSeconds(1),
+                        Optional.empty(),
+                        Optional.empty(),
+                        SearchWords.NONE,
+                        SearchWords.NONE,
+                        at,
+                        1)))
                 .isEmpty();
     }
 }

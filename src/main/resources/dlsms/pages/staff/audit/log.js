@@ -185,7 +185,7 @@ async function search() {
     return;
   }
   state.search = new URLSearchParams({
-    query: formValues.query ?? '',
+    reason: formValues.reason ?? '',
     user: String(chosenFilters.user?.id ?? ''),
     seat_id: String(chosenFilters.seat_id?.id ?? 0),
     start_time: start.toISOString(),
@@ -210,7 +210,7 @@ const searchForm = () => html`
     ${field(say('staff.seat'), 'seat', '', { max: labelCharsMax, hint: 'A5' })}
     ${field(say('staff.day'), 'first', '', { type: 'date' })}
     ${field(say('log.last-day'), 'last', '', { type: 'date' })}
-    ${field(say('log.words'), 'query')}
+    ${field(say('log.words'), 'reason')}
     <div class="row"><button class="main">${say('staff.log-search')}</button>
       <button type="reset" class="quiet">${say('log.show-all')}</button></div></form>`;
 
