@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * reason is listed in docs/api/api.md.
  *
  * @param reason the machine-readable error code
- * @param text a one-line, human-readable message. It and the details are shortened, because they may quote input
+ * @param text a one-line, human-readable message. It and the detail "field" are shortened, as they may quote input
  * @param details machine-readable details, by name
  * @param retryMillis the delay before a retry, or 0 if unspecified
  */
@@ -36,7 +36,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
     public Problem {
         text = Excerpt.of(text);
         details = new LinkedHashMap<>(details);
-        details.replaceAll((_, value) -> Excerpt.of(value));
+        details.computeIfPresent("field", (_, name) -> Excerpt.of(name));
         details = Collections.unmodifiableMap(details);
     }
 

@@ -3,9 +3,14 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.model.Refusal;
+import dlsms.service.Failure;
+import dlsms.service.Problem;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -72,6 +77,16 @@ class ExtremeInputTest {
         assertThat(refusal("POST /v1/bookingRules:set", "{'first_day':'" + huge + "'}"))
                 .endsWith("x' is no date, such as 2026-12-25");
         assertThat(refusal("POST /v1/bookingRules:set", "{'" + huge + "':1}")).startsWith("there is no field x");
+    }
+
+    @Test
+    void longRuleIsCompleteInTheDetails() {
+        String slots = OpenSpan.format(IntStream.range(0, 48)
+                .mapToObj(number -> new OpenSpan(30 * number, 30 * number + 25))
+                .toList());
+        Problem problem = Problem.of(new Failure.Rejected(Refusal.NOT_A_SLOT.rejected("slots", slots)));
+
+        assertThat(problem.details()).containsEntry("slots", slots);
     }
 
     @ParameterizedTest
