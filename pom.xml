@@ -183,11 +183,14 @@
       <artifactId>protobuf-java-util</artifactId>
     </dependency>
     <dependency>
+      <!-- Parses requests, because Protobuf's JsonFormat doesn't name an invalid field. -->
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
       <version>${gson.version}</version>
     </dependency>
     <dependency>
+      <!-- Shares Netty with gRPC, starts quickly, and keeps streams in little memory. Its gRPC transcoding would reduce
+           errors to status codes, and needs a Vert.x gRPC server. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
@@ -262,6 +265,7 @@
       <version>${java-otp.version}</version>
     </dependency>
     <dependency>
+      <!-- Has no dependencies, and also sees keyboard patterns in passwords. -->
       <groupId>com.nulab-inc</groupId>
       <artifactId>zxcvbn</artifactId>
       <version>${zxcvbn.version}</version>
@@ -272,6 +276,7 @@
       <version>${commons-csv.version}</version>
     </dependency>
     <dependency>
+      <!-- Has no dependencies, and renders the manual as GitHub does. -->
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <version>${commonmark.version}</version>
@@ -287,6 +292,7 @@
       <version>${commonmark.version}</version>
     </dependency>
     <dependency>
+      <!-- The JDK has no API for plurals, and the packaged runtime has few locales. -->
       <groupId>com.ibm.icu</groupId>
       <artifactId>icu4j</artifactId>
       <version>${icu4j.version}</version>
@@ -319,6 +325,8 @@
       <version>${angus-mail.version}</version>
     </dependency>
     <dependency>
+      <!-- Creates certificates, for which the JDK has no public API, and reads OpenSSL's key formats. Connections use
+           the JDK's TLS. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
       <version>${bouncycastle.version}</version>
@@ -329,6 +337,7 @@
       <version>${nimbus-jose-jwt.version}</version>
     </dependency>
     <dependency>
+      <!-- Says more than Vert.x about why a sign-in failed. -->
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
       <version>${oauth2-oidc-sdk.version}</version>

@@ -13,7 +13,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Generates the API's OpenAPI 3.1 document from proto/, the single source of all paths, fields and comments. */
+/**
+ * Generates the API's OpenAPI 3.1 document from proto/, the single source of all paths, fields and comments.
+ *
+ * <p>It reads the same bindings as the routes, so it describes the HTTP port's error bodies, event streams and
+ * downloads. A protoc plugin would see only proto/, and add a Go program to the build.
+ */
 final class OpenApi {
 
     private static final String VERSION = "1.1";

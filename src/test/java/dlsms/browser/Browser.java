@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /**
  * A window of a real headless Chromium. It connects only to this machine. Windows share one process, but each has its
  * own cookies, storage and cache, like an incognito window.
+ *
+ * <p>Selenium would need a driver and a browser start for each test, and Debian has no driver for Firefox.
  */
 public final class Browser implements AutoCloseable {
 

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Times lists of 1,000 changes on one node with 20,000 seats, for docs/contributing/benchmarks.md. Run it with
  * {@code bin/build && bin/test ChangeListBenchmark}. Besides another reader's longest wait, it prints the processor
  * time of the main loop's thread, which other work on the machine changes less. That needs Linux.
+ *
+ * <p>The profile of moves is flat: the search for a seat, the rules and the overridden rules take about a fifth each.
  */
 @Tier.All
 class ChangeListBenchmark {

@@ -18,6 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Times closures of 10,000 reservations on one node with 20,000 seats, in the newest release and in this checkout, for
  * docs/contributing/benchmarks.md. Run it with {@code bin/build && bin/test ClosureBenchmark} on an idle machine.
+ *
+ * <p>It closes three times, and the first closure runs code that is not compiled yet. A move writes two records, and a
+ * cancellation one.
  */
 @Tier.All
 class ClosureBenchmark {

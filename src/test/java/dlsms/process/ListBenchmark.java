@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Times pages of the staff's list on one node with 480,000 reservations, for docs/contributing/benchmarks.md. Run it
  * with {@code bin/build && bin/test ListBenchmark} on an idle machine.
+ *
+ * <p>It asks over HTTP for 100 rows, 21 times for each filter. The node has three libraries and 30,000 people, and half
+ * of the reservations are past.
  */
 @Tier.All
 class ListBenchmark {

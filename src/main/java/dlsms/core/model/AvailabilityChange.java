@@ -8,6 +8,9 @@ import java.util.List;
  * Records what applied before a log entry changed a seat or opening hours, so that reports can tell what was available
  * on any past day. These records contain no personal data and are kept forever, on disk only.
  *
+ * <p>Totals written at each midnight would need the same history, for moved seats and earlier time zones, and would
+ * have to catch up after an outage.
+ *
  * @param subject the seat's number, or {@link #LIBRARY}
  * @param index the index of the log entry
  * @param ordinal the position among the changes of that entry

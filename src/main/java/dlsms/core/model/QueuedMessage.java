@@ -9,6 +9,9 @@ import java.time.temporal.ChronoUnit;
  * A message waiting to be sent. It is part of the replicated state until it is sent or obsolete, so a new leader
  * continues where the previous one stopped.
  *
+ * <p>Each notice has its own record, so that it can be checked, replaced and waited for by itself. Those of one action
+ * are joined only when they are sent.
+ *
  * @param id the same for every attempt, so that receivers can detect duplicates
  * @param target the webhook's name or the push subscription's id; empty for email, which uses the account's address
  * @param attempts the number of failed attempts

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  * <p>Only at the end of the period is it known that the user got no other seat. A withdrawn entry is gone by then, so
  * it never counts. Of a user's overlapping entries, the one that ends last counts.
  *
+ * <p>An entry doesn't count if it ended in an outage that lasted until a day after its start.
+ *
  * @param state the state after the log entry
  * @param recentHistory finds a user's newest past reservations. It must give the same result on every node
  */

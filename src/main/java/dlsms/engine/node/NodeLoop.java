@@ -23,7 +23,11 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The main loop, which owns Raft, the log and the state. Confined to its thread unless a method says otherwise. */
+/**
+ * The main loop, which owns Raft, the log and the state. Confined to its thread unless a method says otherwise.
+ *
+ * <p>A busy follower applies committed entries once per tick, or at once if a read is waiting.
+ */
 final class NodeLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);

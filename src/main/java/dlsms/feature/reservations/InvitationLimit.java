@@ -18,6 +18,8 @@ import java.util.List;
 /**
  * Limits how often a host can invite the same person. The limit does not apply to invitations by staff, or if the guest
  * has confirmed another meeting with this host. Each node counts separately. Thread-safe.
+ *
+ * <p>A series counts as one invitation, and its preview shows the refusal.
  */
 final class InvitationLimit {
 

@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads, validates and changes the library's own texts. A language has thousands of texts, and they use ICU, so they
  * are processed with {@link Blocking#compute}. Thread-safe.
+ *
+ * <p>The texts are replicated, because files would differ between nodes and be missing from backups. The state machine
+ * treats them as opaque, because the valid keys depend on the release.
  */
 public final class LibraryTexts {
 

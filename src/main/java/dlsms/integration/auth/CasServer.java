@@ -13,7 +13,11 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
-/** A client for the university's CAS server (CAS protocol 3). Blocking calls run on separate threads. Thread-safe. */
+/**
+ * A client for the university's CAS server (CAS protocol 3). Blocking calls run on separate threads. Thread-safe.
+ *
+ * <p>Apereo's client would replace 100 lines with 9 MB, including a conflicting Bouncy Castle.
+ */
 public final class CasServer implements SignInCheck {
 
     /** The path on this site that redirects browsers to the CAS server, and to which they return. */

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>Each lookup takes one step: a scope without an area names a branch, and a scope with an area names that area in
  * the branch with this id.
+ *
+ * <p>The command line serves both people and scripts, so it refuses a text that could mean either place.
  */
 public final class PlaceDirectory {
 

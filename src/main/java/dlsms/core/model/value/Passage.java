@@ -6,6 +6,9 @@ import java.time.Instant;
 /**
  * The passage of a library card through a gate.
  *
+ * <p>An account stores only its latest passage, to keep little about people's movements. So a gate that repeats an old
+ * entry can withdraw a deserved penalty.
+ *
  * @param time the time by the gate's clock
  * @param number the gate's sequence number, which orders passages with the same time
  */

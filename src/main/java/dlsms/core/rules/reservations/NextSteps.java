@@ -28,6 +28,9 @@ import java.util.Optional;
  * <p>A gate that checks somebody in, and a room that stays in use for the party's next reservation, are not predicted.
  * The step is then a check-in, which succeeds in both cases. Screens that are off may be back at any time, so the step
  * names the code and the penalty as if they were on.
+ *
+ * <p>The step is never stored, so users are told of a change only where its cause is known, such as other rules, a gate
+ * or an outage.
  */
 public final class NextSteps {
 

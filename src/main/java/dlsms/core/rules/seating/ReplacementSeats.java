@@ -33,6 +33,9 @@ import java.util.Optional;
  *
  * <p>One change can need 10,000 seats while the node answers no requests. So seats that are equal are examined
  * together, and what was found for a period is kept until another period is asked for.
+ *
+ * <p>If seats run short, those who had an accessible desk come first, then those who asked for a window or quiet, then
+ * larger groups, then seats with more features, and then earlier starts.
  */
 public final class ReplacementSeats {
 

@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a node's imports and previews one at a time, which bounds their memory and CPU use. If the call is cancelled, a
  * preview stops, whereas an import runs to completion and its result is kept for the caller. Thread-safe.
+ *
+ * <p>An import's progress is not replicated, because that would put files with names into the log.
  */
 public final class ImportQueue {
 

@@ -14,7 +14,11 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Encrypts messages so that only the browser can read them, not its push service (RFC 8291). */
+/**
+ * Encrypts messages so that only the browser can read them, not its push service (RFC 8291).
+ *
+ * <p>We don't use zerodep-web-push-java, because it can't be tested against the example of RFC 8291.
+ */
 final class PushCipher {
 
     /** The maximum size that every push service must accept, including header and tag (RFC 8030, section 7.2). */

@@ -4,7 +4,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The likely type of a holiday calendar entry. Such calendars also list many days on which libraries stay open. */
+/**
+ * The likely type of a holiday calendar entry. Such calendars also list many days on which libraries stay open.
+ *
+ * <p>In a calendar that is named for holidays, other events of up to four days count as closures too, and in one named
+ * "Library closures", those of up to 16 days.
+ */
 public enum HolidayGuess {
     /** A public holiday or another closure. */
     HOLIDAY,

@@ -4,6 +4,8 @@ package dlsms.integration.sheet.limits;
  * The limits that bound the memory and the time needed to read an uploaded table or calendar.
  *
  * <p>Workbooks are read with StAX, because fastexcel's reader allocates without limits.
+ *
+ * <p>The limits count work rather than time, so every machine gives the same answer.
  */
 public enum FileLimit {
     /** Counts the non-empty rows below the header. */
