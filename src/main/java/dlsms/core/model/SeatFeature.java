@@ -12,6 +12,13 @@ import java.util.stream.Stream;
  * A feature of a seat besides power and a monitor: a built-in one, or one of the library's {@link OwnFeatures}. The
  * built-in features sort first, in the order of {@link #BUILT_IN}.
  *
+ * <p>A new built-in feature goes at the end of {@code BUILT_IN}, with its own behaviour. It is stored by name, so it
+ * needs no SQL column. Add an {@code optional bool} of that name to {@code UpdateSeatRequest}, and the name to the help
+ * in {@code SeatsCommand}, the lists in seats.proto and seats.md, and {@code SeatTable}, after the existing columns,
+ * which programs may read by position. The pages list features in shared/domain/features.js,
+ * staff/seats/area-summary.js and staff/imports/mapping.js. The texts are {@code feature.NAME}, {@code staff.has-NAME}
+ * and {@code hall-NAME}.
+ *
  * @param fieldName the id in the API, in tables and in {@link Seat#features}
  */
 public record SeatFeature(String fieldName) implements NamedField, Comparable<SeatFeature> {

@@ -17,6 +17,9 @@ import java.util.Collection;
  *
  * <p>Every follower gets every batch at once. Sending to the fastest majority first didn't raise throughput, and made
  * p99 worse, because one slow follower then delays a commit.
+ *
+ * <p>A batch costs about fifty times as much CPU as an entry in it. With 64 callers on two cores, waiting gives 1.75
+ * times the throughput and two thirds of the p99. If the callers don't return, as in a rush, the delay is wasted.
  */
 final class ProposalBatcher {
 

@@ -17,6 +17,8 @@ import java.util.Collection;
  * <p>Only the reads that start streams are batched. By its rate alone, a node can't tell a crowd from one client that
  * reads in a loop. Holding every read would limit that client to ten reads a second. A read is held if it follows
  * another within 125 ms.
+ *
+ * <p>In a rush, the seats appear about 50 ms later. Leader leases would save the messages, but rely on clocks.
  */
 final class ReadBatcher {
 

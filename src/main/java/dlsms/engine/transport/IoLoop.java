@@ -27,6 +27,8 @@ import java.util.function.UnaryOperator;
 /**
  * The single thread for all peer and client connections and their timers. It also sends and receives heartbeats, so no
  * task on it may block or take long. Uses Linux's epoll if its library can be loaded, otherwise the JDK's selector.
+ *
+ * <p>Waking a thread for one item costs more than the work, so this thread and the main loop exchange lists.
  */
 public final class IoLoop implements IoThread, AutoCloseable {
 

@@ -23,6 +23,9 @@ import java.util.Optional;
  * Builds tables of time zone offsets from this node's JDK, because the state machine has no time zone data of its own.
  * The leader replaces a stored table years before it runs out, or as soon as its own JDK has newer time zone data. Only
  * one thread may call {@link #renewIfDue}.
+ *
+ * <p>A table covers at least five years. Correcting a zone moves no reservation, because that could move reservations
+ * into the past or onto each other, and would surprise programs that reserved an instant.
  */
 public final class TimeZones {
 
