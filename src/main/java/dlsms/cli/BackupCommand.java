@@ -28,6 +28,9 @@ final class BackupCommand implements Callable<Integer> {
     @Option(names = "--force", description = "overwrite an existing file")
     private boolean force;
 
+    @Option(names = "--with-activity", description = "add the activity log from PostgreSQL, if the node has one")
+    private boolean withActivity;
+
     @Override
     public Integer call() {
         try (LibraryClient client = cluster.open()) {
@@ -42,7 +45,11 @@ final class BackupCommand implements Callable<Integer> {
 
     private long save(LibraryClient client, NodeAddress node) {
         try (var target = new BackupFile(file, force)) {
-            client.backup(node, target::write);
+            if (withActivity) {
+                client.backupWithActivity(node, target::write);
+            } else {
+                client.backup(node, target::write);
+            }
             return target.commit(DataTools::checkBackup);
         }
     }

@@ -59,11 +59,19 @@ final class RestoreCommand implements Callable<Integer> {
                     + " and push subscriptions, and disable all webhooks")
     private boolean renewSecrets;
 
+    @Option(
+            names = "--activity-only",
+            description = "leave the data as it is, and only fill gaps in PostgreSQL's activity log; the node in DIR"
+                    + " may be running")
+    private boolean isActivityOnly;
+
     @Override
     public Integer call() {
         var options = new DataTools.RestoreOptions(
                 file, dataDir, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force, hasNoNewerFolder);
-        String report = DataTools.restore(options, Optional.ofNullable(erasuresSourceDir), renewSecrets);
+        String report = isActivityOnly
+                ? DataTools.restoreActivity(file, dataDir)
+                : DataTools.restore(options, Optional.ofNullable(erasuresSourceDir), renewSecrets);
         report.lines().forEach(output::printLine);
         output.end();
         return ExitCode.OK.number();

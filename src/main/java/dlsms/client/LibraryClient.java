@@ -323,14 +323,26 @@ public final class LibraryClient implements AutoCloseable {
      * @throws ClusterError if the call is refused or interrupted
      */
     public void backup(NodeAddress node, Consumer<ByteBuffer> chunkConsumer) {
+        download(
+                node,
+                OperatorServiceGrpc.getBackupMethod(),
+                BackupRequest.getDefaultInstance(),
+                piece -> chunkConsumer.accept(piece.getData().asReadOnlyByteBuffer()));
+    }
+
+    /** Like {@link #backup}, but adds the activity log from PostgreSQL, which the original API can't. */
+    public void backupWithActivity(NodeAddress node, Consumer<ByteBuffer> chunkConsumer) {
+        download(
+                node,
+                dlsms.wire.v1.OperatorServiceGrpc.getBackupMethod(),
+                dlsms.wire.v1.BackupRequest.newBuilder().setWithActivity(true).build(),
+                piece -> chunkConsumer.accept(piece.getData().asReadOnlyByteBuffer()));
+    }
+
+    private <Q, A> void download(NodeAddress node, MethodDescriptor<Q, A> method, Q request, Consumer<A> pieces) {
         try {
-            channels.stream(
-                            node,
-                            OperatorServiceGrpc.getBackupMethod(),
-                            BackupRequest.getDefaultInstance(),
-                            new Channels.Caller(settings.token().get(), Optional.empty(), LONG_TIMEOUT))
-                    .forEachRemaining(
-                            next -> chunkConsumer.accept(next.getData().asReadOnlyByteBuffer()));
+            var caller = new Channels.Caller(settings.token().get(), Optional.empty(), LONG_TIMEOUT);
+            channels.stream(node, method, request, caller).forEachRemaining(pieces);
         } catch (StatusRuntimeException e) {
             throw ClusterError.of(e);
         }

@@ -143,7 +143,7 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     @Override
     public void backup(BackupRequest request, StreamObserver<BackupPiece> observer) {
         BackupStreamApi.send(
-                observer, data -> BackupPiece.newBuilder().setData(data).build(), backups);
+                observer, data -> BackupPiece.newBuilder().setData(data).build(), backups, false);
     }
 
     @Override

@@ -80,7 +80,6 @@ public final class Server implements AutoCloseable {
             openedGateway = Optional.of(gateway);
             var passwords = closeables.register(new Passwords(Tuning.PASSWORD_THREADS));
             var tasks = new BackgroundTasks(config, gateway, passwords, closeables);
-            var backups = closeables.register(new Backups(gateway, store::openBackup));
             var cache = closeables.register(
                     SeatListCache.open(config.externalServices().redis(), store, metrics));
             var projection = PostgresSetup.start(config, store, replica.node(), metrics, cache, closeables);
@@ -98,6 +97,10 @@ public final class Server implements AutoCloseable {
                     config.externalServices().site());
             var operatorServices = OperatorServices.of(gateway, new LogTail(store.log()), projection);
             var audit = new AuditLog(gateway, operatorServices.projections(), store.outboxSearch());
+            var backups = closeables.register(new Backups(
+                    gateway,
+                    store::openBackup,
+                    state -> PostgresSetup.appendActivity(state, operatorServices.projections(), store, audit)));
             var signIn = SignInSettings.createSignInMethods(config.access(), replica.wrongPasswordCounter());
             var access = Access.of(
                     gateway,

@@ -88,7 +88,7 @@ public final class WebNode implements AutoCloseable {
                 one.gateway.machine()::cluster,
                 one.clock::now,
                 Duration.ofDays(Tokens.DEFAULT_PERSISTENT_SESSION_DAYS));
-        backups = new Backups(one.useCases.gateway(), FakeBackup::new);
+        backups = new Backups(one.useCases.gateway(), FakeBackup::new, state -> state);
         var gate = new Gate(TrustedProxies.parse(TrustedProxies.DEFAULT), Long.MAX_VALUE);
         access = Access.of(
                 one.gateway,

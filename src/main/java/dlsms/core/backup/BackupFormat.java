@@ -15,8 +15,8 @@ import java.util.zip.Inflater;
  * <p>Each chunk then has its original length (4), its compressed length (4) and its data. The data is deflated if that
  * makes it shorter.
  *
- * <p>The file ends with a chunk length of 0 (4), the number of chunks (8), and the SHA-256 hash of all preceding bytes
- * (32).
+ * <p>The state ends with a chunk length of 0 (4), the number of chunks (8), and the SHA-256 hash of all preceding bytes
+ * (32). An {@link ActivityArchive} may follow.
  */
 final class BackupFormat {
 

@@ -61,14 +61,23 @@ public final class BackupReader {
      * Like {@link #verify}, but also passes each chunk to {@code consumer}, before the whole backup has been verified.
      */
     public long read(ChunkConsumer consumer) {
-        return translateFailures(() -> readChunks(consumer));
+        return translateFailures(() -> {
+            long chunkCount = readChunks(consumer);
+            ActivityArchive.read(input, _ -> {});
+            return chunkCount;
+        });
     }
 
-    private interface ReadOperation<R> {
+    /** Verifies the state, and leaves the file where an {@link ActivityArchive} may begin. */
+    void skipState() {
+        translateFailures(() -> readChunks(_ -> {}));
+    }
+
+    interface ReadOperation<R> {
         R read() throws IOException, DataFormatException;
     }
 
-    private static <R> R translateFailures(ReadOperation<R> operation) {
+    static <R> R translateFailures(ReadOperation<R> operation) {
         try {
             return operation.read();
         } catch (EOFException e) {
@@ -117,7 +126,6 @@ public final class BackupReader {
         digestStream.on(false);
         byte[] storedDigest = readBytes(BackupFormat.DIGEST_BYTES, BackupFormat.DIGEST_BYTES);
         require(Arrays.equals(storedDigest, computedDigest), "the checksum does not match");
-        require(input.read() < 0, "something follows its end");
         return chunkCount;
     }
 
@@ -128,7 +136,7 @@ public final class BackupReader {
         return bytes;
     }
 
-    private static void require(boolean condition, String message) {
+    static void require(boolean condition, String message) {
         if (!condition) {
             throw new CorruptDataException("the backup is damaged: " + message);
         }

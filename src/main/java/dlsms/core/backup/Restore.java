@@ -147,6 +147,7 @@ public final class Restore {
         try {
             Summary summary = staging.apply(folders.staged());
             PostBackupErasures.clearPending(dataDir); // the listed ids may refer to other people in this backup
+            ActivityArchive.clearPending(dataDir);
             folders.switchOver();
             folders.deleteLeftovers();
             return summary;

@@ -63,8 +63,12 @@ public final class AuditLog {
     /** Searches the audit log. Names come from this node's local state, so the search works without a majority. */
     public SearchResult search(Call call, AuditQuery query) {
         Call localCall = call.withLocalRead(0);
-        Predicate<Integer> isErased = gateway.read(localCall, this::erasedUsers);
-        return resolveNames(localCall, findEntries(query, isErased));
+        return resolveNames(localCall, findEntries(query, findErasedUsers(localCall)));
+    }
+
+    /** Returns a test for the numbers of the accounts that are erased in this node's state. */
+    public Predicate<Integer> findErasedUsers(Call call) {
+        return gateway.read(call.withLocalRead(0), this::erasedUsers);
     }
 
     /**

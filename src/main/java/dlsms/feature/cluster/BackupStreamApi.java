@@ -45,12 +45,13 @@ public final class BackupStreamApi<M> {
      *
      * @param message converts a chunk of the backup to a gRPC message
      */
-    public static <M> void send(StreamObserver<M> observer, Function<ByteString, M> message, Backups backups) {
+    public static <M> void send(
+            StreamObserver<M> observer, Function<ByteString, M> message, Backups backups, boolean withActivity) {
         var to = (ServerCallStreamObserver<M>) observer;
         var stream = new BackupStreamApi<>(to, message, CallContext.current());
         to.setOnReadyHandler(() -> stream.trySubmit(stream::sendWhileReady));
         to.setOnCancelHandler(() -> stream.trySubmit(stream::close));
-        stream.trySubmit(() -> stream.begin(backups));
+        stream.trySubmit(() -> stream.begin(backups, withActivity));
     }
 
     private void trySubmit(Runnable step) {
@@ -61,10 +62,10 @@ public final class BackupStreamApi<M> {
         }
     }
 
-    private void begin(Backups backups) {
+    private void begin(Backups backups, boolean withActivity) {
         try {
             context.requireRecentSignIn();
-            source = Optional.of(backups.open(context.actor()));
+            source = Optional.of(backups.open(context.actor(), withActivity));
         } catch (FailureException e) {
             responses.onError(GrpcErrors.of(e.failure()));
             close();
@@ -100,6 +101,9 @@ public final class BackupStreamApi<M> {
                 ByteString data = UnsafeByteOperations.unsafeWrap(chunk.get());
                 responses.onNext(toMessage.apply(data));
             }
+        } catch (FailureException e) {
+            responses.onError(GrpcErrors.of(e.failure()));
+            close();
         } catch (RuntimeException e) {
             fail(e);
         }

@@ -2,6 +2,7 @@ package dlsms.feature.cluster;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
 import dlsms.service.BackgroundWrites;
 import dlsms.service.Blocking;
 import dlsms.service.Failure;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Opens backups of this node's whole state. Works without a leader. Thread-safe. */
 public final class Backups implements AutoCloseable {
@@ -23,11 +25,16 @@ public final class Backups implements AutoCloseable {
     private final Gateway gateway;
     private final BackgroundWrites backgroundWrites;
     private final Supplier<Source> snapshotOpener;
+    private final UnaryOperator<Source> activityAppender;
     private final Semaphore permits = new Semaphore(CONCURRENT_BACKUPS_MAX);
     private final Set<OpenBackup> openBackups = ConcurrentHashMap.newKeySet();
 
-    /** @param snapshotOpener opens a snapshot of the current state; may block on the disk */
-    public Backups(Gateway gateway, Supplier<Source> snapshotOpener) {
+    /**
+     * @param snapshotOpener opens a snapshot of the current state; may block on the disk
+     * @param activityAppender extends a snapshot with the activity log from PostgreSQL
+     */
+    public Backups(Gateway gateway, Supplier<Source> snapshotOpener, UnaryOperator<Source> activityAppender) {
+        this.activityAppender = activityAppender;
         this.gateway = gateway;
         this.backgroundWrites = new BackgroundWrites(gateway);
         this.snapshotOpener = snapshotOpener;
@@ -48,12 +55,12 @@ public final class Backups implements AutoCloseable {
      * Opens a backup, which the caller must close. Fails with Busy if {@link #CONCURRENT_BACKUPS_MAX} backups are open.
      */
     public Source open() {
-        return Blocking.compute(this::tryOpen);
+        return Blocking.compute(() -> tryOpen(false));
     }
 
     /** Opens a backup for a caller. The access is recorded in the audit log as soon as the cluster has a majority. */
-    Source open(Actor caller) {
-        Source source = open();
+    Source open(Actor caller, boolean withActivity) {
+        Source source = Blocking.compute(() -> tryOpen(withActivity));
         var download = new LibraryCommand.Operation("download of a backup", "");
         Blocking.start(() -> backgroundWrites.propose(caller, download, () -> {}));
         return source;
@@ -66,12 +73,14 @@ public final class Backups implements AutoCloseable {
         List.copyOf(openBackups).forEach(OpenBackup::close);
     }
 
-    private Source tryOpen() {
+    private Source tryOpen(boolean withActivity) {
         if (!permits.tryAcquire()) {
             throw new FailureException(new Failure.Busy("backupsMax"));
         }
         try {
-            var backup = new OpenBackup(snapshotOpener.get());
+            Source state = snapshotOpener.get();
+            boolean addsActivity = withActivity && gateway.machine().level().has(Behaviour.ACTIVITY_IN_BACKUPS);
+            var backup = new OpenBackup(addsActivity ? activityAppender.apply(state) : state);
             openBackups.add(backup);
             return backup;
         } catch (RuntimeException e) {

@@ -77,7 +77,8 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
                         .setContentType("application/octet-stream")
                         .setData(data)
                         .build(),
-                backups);
+                backups,
+                request.getWithActivity());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dlsms.feature.cluster;
 
 import dlsms.core.model.value.UserId;
+import dlsms.integration.projection.ActivityExport;
 import dlsms.integration.projection.AuditEntry;
 import dlsms.integration.projection.AuditQuery;
 import dlsms.integration.projection.PersonalAuditRow;
@@ -68,6 +69,11 @@ public final class Projections {
 
     public PersonalAuditRow.Rows auditOf(UserId user, int rowsMax) {
         return withProjection(database -> database.findAuditRowsOfUser(user, rowsMax));
+    }
+
+    /** Returns the next block of the activity log for a backup, or empty at its end. */
+    public Optional<String> exportNextBlock(ActivityExport export) {
+        return withProjection(database -> database.exportNextBlock(export));
     }
 
     /**

@@ -119,6 +119,19 @@ final class AuditAnonymizer {
         return false;
     }
 
+    /** Anonymizes the expired ones among this cluster's rows that were added out of order. */
+    void anonymizeExpired(long afterIndex, long throughIndex) {
+        var progress = new Progress(ownClusterNumber, afterIndex);
+        while (progress.afterIndex() < throughIndex) {
+            Optional<Long> lastExpired = findLastExpiredIndex(progress);
+            if (lastExpired.isEmpty()) {
+                return;
+            }
+            anonymize(progress, Math.min(lastExpired.get(), throughIndex));
+            progress = new Progress(ownClusterNumber, lastExpired.get());
+        }
+    }
+
     private Optional<Long> findLastExpiredIndex(Progress progress) {
         return handle
                 .createQuery(SELECT_NEXT_BATCH)

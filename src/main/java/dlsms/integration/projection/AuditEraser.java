@@ -4,6 +4,7 @@ import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.StateRecord;
+import dlsms.core.model.User;
 import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
@@ -26,6 +27,19 @@ final class AuditEraser {
             SELECT c.number, :user FROM projection.clusters c WHERE c.number = :cluster OR EXISTS (
                 SELECT FROM projection.audit_log WHERE projection.owner_of(before, after) = :user
                     AND cluster = c.number AND jsonb_exists(after, 'staff') AND after->>'created_at' = :created)
+            ON CONFLICT (cluster, user_id) DO UPDATE SET erased_index = NULL""";
+
+    /** Like {@link #ENQUEUE}, for the accounts of an old epoch that a new epoch lacks or has as erased. */
+    private static final String ENQUEUE_MISSED = """
+            INSERT INTO projection.pending_erasures (cluster, user_id)
+            SELECT c.number, old.id FROM projection.users old, projection.clusters c
+            WHERE old.epoch = :old AND old.student_id <> :erased || old.id
+                AND NOT EXISTS (
+                    SELECT FROM projection.users WHERE epoch = :new AND id = old.id AND student_id <> :erased || id)
+                AND (c.number = :cluster OR EXISTS (
+                    SELECT FROM projection.audit_log WHERE projection.owner_of(before, after) = old.id
+                        AND cluster = c.number AND CASE WHEN jsonb_exists(after, 'staff')
+                            THEN (after->>'created_at')::timestamptz = old.created_at END))
             ON CONFLICT (cluster, user_id) DO UPDATE SET erased_index = NULL""";
 
     private static final String SELECT_PENDING = """
@@ -111,6 +125,16 @@ final class AuditEraser {
         if (!accounts.isEmpty()) {
             eraseBatch();
         }
+    }
+
+    /** Queues the erasures that a rebuild reveals, because their events were in a gap. */
+    static void enqueueMissed(Handle handle, int cluster, long oldEpoch, long newEpoch) {
+        handle.createUpdate(ENQUEUE_MISSED)
+                .bind("cluster", cluster)
+                .bind("old", oldEpoch)
+                .bind("new", newEpoch)
+                .bind("erased", User.ERASED_ID_PREFIX)
+                .execute();
     }
 
     /** Continues the queued erasures, and returns whether there were any. */

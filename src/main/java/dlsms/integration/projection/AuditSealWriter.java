@@ -21,11 +21,14 @@ final class AuditSealWriter {
     private static final String SELECT_LAST_NUMBER =
             "SELECT coalesce(max(number), 0) FROM projection.audit_log WHERE cluster = :cluster";
 
-    private static final String SELECT_BY_NUMBERS = "SELECT number, " + AuditSealer.SEALED_COLUMNS
+    private static final String SELECT_BY_NUMBERS = "SELECT number, seal, " + AuditSealer.SEALED_COLUMNS
             + " FROM projection.audit_log WHERE cluster = :cluster AND number = ANY(:numbers)";
 
     private static final String UPDATE_SEAL =
             "UPDATE projection.audit_log SET seal = :seal WHERE cluster = :cluster AND number = :number";
+
+    private static final String UPDATE_NUMBER =
+            "UPDATE projection.audit_log SET number = :new WHERE cluster = :cluster AND number = :old";
 
     private final Handle handle;
     private final int cluster;
@@ -73,6 +76,24 @@ final class AuditSealWriter {
         lastRowNumber++;
         return Optional.of(
                 new NumberedSeal(lastRowNumber, sealer.computeHmac(lastRowNumber, AuditSealer.sealedValues(row))));
+    }
+
+    /** Gives a deleted row's number to the last row, so that the deletion doesn't look like tampering. */
+    void reuseNumber(long freeNumber) {
+        long lastNumber = readLastRowNumber(handle, cluster);
+        if (freeNumber == 0 || freeNumber > lastNumber) {
+            return;
+        }
+        boolean isIntact = !findIntactRows(handle.createQuery(SELECT_BY_NUMBERS)
+                        .bind("cluster", cluster)
+                        .bindArray("numbers", Long.class, List.of(lastNumber)))
+                .isEmpty();
+        handle.createUpdate(UPDATE_NUMBER)
+                .bind("cluster", cluster)
+                .bind("old", lastNumber)
+                .bind("new", freeNumber)
+                .execute();
+        reseal(isIntact ? List.of(freeNumber) : List.of());
     }
 
     /** Returns the row numbers of the selected rows that have intact seals. */

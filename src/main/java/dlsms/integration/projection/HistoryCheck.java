@@ -3,6 +3,8 @@ package dlsms.integration.projection;
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.storage.Outbox;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,16 +15,15 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Checks that the tables audit_log and notifications contain each outbox event exactly once. Gaps recorded in the audit
- * log are skipped. Confined to one thread and one transaction.
+ * log are reported as a whole. Confined to one thread and one transaction.
  */
 final class HistoryCheck {
 
     private static final int BATCH_ENTRIES_MAX = 1_000;
     private static final long BATCH_BYTES_MAX = 4 << 20;
 
-    private static final String SELECT_GAPS = """
-            SELECT (after->>'from')::bigint, (after->>'to')::bigint FROM projection.audit_log
-            WHERE cluster = :cluster AND event = 'Gap'""";
+    /** A gap may be beyond repair, so it is reported only for as long as nightly backups are kept by default. */
+    private static final Duration GAP_REPORT_PERIOD = Duration.ofDays(14);
 
     private static final String SELECT_AUDIT_ROWS = """
             SELECT log_index, ordinal, term, at, actor_user_id, event, '' FROM projection.audit_log
@@ -35,19 +36,23 @@ final class HistoryCheck {
     private final Handle handle;
     private final ProjectionPosition position;
     private final Consumer<String> onDifference;
-    private final List<Gap> gaps;
+    private final List<AuditGap> gaps;
     private long rowsChecked;
-
-    private record Gap(long from, long to) {}
 
     HistoryCheck(Handle handle, ProjectionPosition position, Consumer<String> onDifference) {
         this.handle = handle;
         this.position = position;
         this.onDifference = onDifference;
-        this.gaps = handle.createQuery(SELECT_GAPS)
-                .bind("cluster", position.clusterNumber())
-                .map((row, context) -> new Gap(row.getLong(1), row.getLong(2)))
-                .list();
+        this.gaps = AuditGap.readAll(handle, position.clusterNumber());
+    }
+
+    /** @param includeOld whether to report the gaps that are older than {@link #GAP_REPORT_PERIOD} too */
+    void reportGaps(boolean includeOld) {
+        Instant since = position.appliedAt().orElse(Instant.EPOCH).minus(GAP_REPORT_PERIOD);
+        gaps.stream()
+                .filter(gap -> !gap.isEmpty() && (includeOld || gap.detectedAt().isAfter(since)))
+                .forEach(gap -> onDifference.accept("audit_log: a gap: the log entries " + gap.firstEntry() + " to "
+                        + gap.to() + " are missing. Restore them from a backup with --activity-only"));
     }
 
     /** @return the number of rows checked */
@@ -73,7 +78,7 @@ final class HistoryCheck {
 
     private boolean isOutsideGaps(OutboxEntry entry) {
         long index = entry.position().index();
-        return gaps.stream().noneMatch(gap -> gap.from() <= index && index <= gap.to());
+        return gaps.stream().noneMatch(gap -> gap.contains(index));
     }
 
     private void check(List<OutboxEntry> entries, long afterIndex, long throughIndex) {

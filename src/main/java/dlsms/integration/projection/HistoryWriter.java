@@ -50,6 +50,12 @@ final class HistoryWriter {
         return rows.size();
     }
 
+    void writeGap(AuditGap gap) {
+        if (!gap.isEmpty()) {
+            writeAuditRows(List.of(AuditRow.gap(gap.from(), gap.to(), gap.detectedAt())));
+        }
+    }
+
     void writeAuditRows(List<AuditRow> rows) {
         if (rows.isEmpty()) {
             return;

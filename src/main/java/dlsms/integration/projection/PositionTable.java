@@ -87,6 +87,11 @@ final class PositionTable {
                 rebuilding);
     }
 
+    /** Waits for all other writers, and keeps them waiting until the transaction ends. */
+    static void lock(Handle handle) {
+        handle.execute("SELECT FROM projection.position FOR NO KEY UPDATE");
+    }
+
     /** Creates the position row, pointing before the first entry, unless the row already exists. */
     static void initialize(Handle handle, String clusterId) {
         handle.createUpdate(INSERT_CLUSTER).bind("id", clusterId).execute();

@@ -146,6 +146,17 @@ public final class Projection implements AutoCloseable {
         return database.inTransaction(handle -> PersonalAuditRow.find(handle, user, rowsMax));
     }
 
+    /** Returns the next block of the audit log for a backup, or empty at its end. */
+    public Optional<String> exportNextBlock(ActivityExport export) {
+        return database.inSnapshot(export::readNextBlock).map(export::encode);
+    }
+
+    /** Fills gaps in the audit log from a block of a backup. Returns false if it must be repeated later. */
+    public boolean importBlock(ActivityImport activity, String block) {
+        long outboxStart = source.outbox().completeAfter();
+        return database.inTransaction(handle -> activity.write(handle, block, outboxStart));
+    }
+
     /** Describes an error in one line that contains no row data. */
     public static String describe(Throwable error) {
         return SqlError.of(error).map(SqlError::toString).orElseGet(error::toString);

@@ -340,11 +340,13 @@ final class Projector implements AutoCloseable {
         if (!isCleanupDone) {
             AuditSealer sealer = context.source().createSealer();
             int rowsMax = context.limits().rowsMax();
-            isCleanupDone = !context.database()
-                    .inTransaction(handle -> new AuditEraser(handle, position.clusterNumber(), sealer).eraseBatch()
-                            || EpochCleanup.deleteBatch(handle, 0, position.epoch(), rowsMax)
-                            || new AuditAnonymizer(handle, position.clusterNumber(), sealer).anonymizeBatch()
-                            || ErasedAccountCleanup.cleanBatch(handle, position.clusterNumber(), sealer));
+            isCleanupDone = !context.database().inTransaction(handle -> {
+                PositionTable.lock(handle);
+                return new AuditEraser(handle, position.clusterNumber(), sealer).eraseBatch()
+                        || EpochCleanup.deleteBatch(handle, 0, position.epoch(), rowsMax)
+                        || new AuditAnonymizer(handle, position.clusterNumber(), sealer).anonymizeBatch()
+                        || ErasedAccountCleanup.cleanBatch(handle, position.clusterNumber(), sealer);
+            });
         }
         return !isCleanupDone;
     }

@@ -146,18 +146,17 @@ final class Rebuild {
     private void write(Outbox.Batch batch) {
         RowChanges changes = RowChanges.of(batch.entries(), snapshotIndex);
         pendingReservations = changes.reservations();
+        var gap = new AuditGap(auditedIndex + 1, batch.after(), lastEntryTime);
         SortedMap<String, Long> branches = context.database().inTransaction(handle -> {
             requireCurrent(PositionTable.advanceRebuild(handle, rebuildEpoch, auditedIndex, batch.through()));
             var historyWriter = new HistoryWriter(
                     handle, startPosition.clusterNumber(), context.source().createSealer());
-            if (batch.after() > auditedIndex) {
-                historyWriter.writeAuditRows(List.of(AuditRow.gap(auditedIndex + 1, batch.after(), lastEntryTime)));
-            }
+            historyWriter.writeGap(gap);
             historyWriter.write(batch.entries());
             new RowWriter(handle, rebuildEpoch).write(changes);
             return ProjectorContext.findChangedBranches(handle, rebuildEpoch, changes);
         });
-        if (batch.after() > auditedIndex) {
+        if (!gap.isEmpty()) {
             LOG.warn("event=projection-gap from={} to={}", auditedIndex + 1, batch.after());
         }
         auditedIndex = batch.through();
@@ -185,6 +184,10 @@ final class Rebuild {
     private void finish() {
         context.database().inTransaction(handle -> {
             requireCurrent(PositionTable.finishRebuild(handle, rebuildEpoch, auditedIndex, lastEntryTime));
+            // After an adoption, the index is 0 and the old rows may be another library's.
+            if (startPosition.appliedIndex() > 0) {
+                AuditEraser.enqueueMissed(handle, startPosition.clusterNumber(), startPosition.epoch(), rebuildEpoch);
+            }
             return rebuildEpoch;
         });
         LOG.info(

@@ -86,6 +86,7 @@ final class Verification {
         }
         compareAreas(handle, position.epoch(), expected.areas());
         var historyCheck = new HistoryCheck(handle, position, this::addDifference);
+        historyCheck.reportGaps(checkWholeHistory);
         rowsChecked += historyCheck.run(source.outbox());
         var sealCheck = new SealCheck(handle, position.clusterNumber(), source.createSealer(), this::addDifference);
         rowsChecked += sealCheck.run(checkWholeHistory);

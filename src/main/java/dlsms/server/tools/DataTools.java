@@ -1,5 +1,6 @@
 package dlsms.server.tools;
 
+import dlsms.core.backup.ActivityArchive;
 import dlsms.core.backup.BackupInfo;
 import dlsms.core.backup.BackupReader;
 import dlsms.core.backup.PostBackupErasures;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
 
 /** Operations on backups and on the data folder of a stopped node. Failures are reported as {@link FatalCondition}. */
 public final class DataTools {
+
+    private static final String ACTIVITY_PENDING = "the node fills the gaps in PostgreSQL's activity log from this"
+            + " backup, and then logs event=activity-restored";
 
     private DataTools() {}
 
@@ -136,11 +140,30 @@ public final class DataTools {
         }
         List<Path> folders = Stream.of(source, options.dataDir()).distinct().toList();
         String restored = restoreInto(target, options, new Restore.KeyOptions(renewSecrets, folders));
+        if (writePendingActivity(options.file(), options.dataDir())) {
+            restored += "\n" + ACTIVITY_PENDING;
+        }
         if (erasures.isEmpty()) {
             return restored + "\nerasures and blocks after the backup are not known: repeat them";
         }
         return restored + "\naccounts that were erased after the backup and are erased again at the start: "
                 + erasures.get().writePending(options.dataDir());
+    }
+
+    /** Hands only a backup's activity log to a node, which may be running, and returns a human-readable summary. */
+    public static String restoreActivity(Path file, Path dataDir) {
+        if (!LiveFolder.hasData(dataDir)) {
+            throw FatalCondition.usage(dataDir + " is not the data folder of a node");
+        }
+        if (!writePendingActivity(file, dataDir)) {
+            throw FatalCondition.usage("this backup has no activity log. Use a nightly one, or one that was made with"
+                    + " --with-activity");
+        }
+        return ACTIVITY_PENDING;
+    }
+
+    private static boolean writePendingActivity(Path file, Path dataDir) {
+        return readBackup(file, input -> ActivityArchive.writePending(input, dataDir));
     }
 
     // Reads the erasures made after the backup from a data folder. Ignores an unreadable folder, because corruption is

@@ -81,8 +81,13 @@ final class ProjectionFixture implements AutoCloseable {
 
     /** Checks that the rows match the state, and that no audit event is duplicated. */
     void isRight() {
+        isRightWithGaps(0);
+    }
+
+    /** Like {@link #isRight}, but the audit log must have this many gaps. */
+    void isRightWithGaps(int gapCount) {
         VerificationReport report = running.peek().verify(Duration.ofSeconds(30), true);
-        assertThat(report.differences()).isEmpty();
+        assertThat(report.differences()).hasSize(gapCount).allMatch(each -> each.startsWith("audit_log: a gap"));
         assertThat(report.rows()).isPositive();
         assertThat(rows("SELECT 1 FROM audit_log GROUP BY cluster_id, log_index, ordinal HAVING count(*) > 1"))
                 .isEmpty();

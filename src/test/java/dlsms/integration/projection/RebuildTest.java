@@ -74,7 +74,7 @@ class RebuildTest {
         Projection after = site.start("n2", SMALL);
         site.caughtUp();
 
-        site.isRight();
+        site.isRightWithGaps(1);
         assertThat(after.statistics().rebuildCount()).isEqualTo(1);
         List<String> gaps = site.rows("SELECT after->>'from', after->>'to' FROM audit_log WHERE event = 'Gap'");
         assertThat(gaps).hasSize(1);
@@ -95,7 +95,7 @@ class RebuildTest {
         Projection projection = site.start("n1", fewBytes);
         site.caughtUp();
 
-        site.isRight();
+        site.isRightWithGaps(1);
         assertThat(projection.statistics().batchCount())
                 .as("of events that the rebuild has left out")
                 .isZero();
@@ -125,7 +125,7 @@ class RebuildTest {
             on.set(false);
             load.join();
             site.caughtUp();
-            site.isRight();
+            site.isRightWithGaps(1);
         } finally {
             on.set(false);
             load.join();

@@ -72,7 +72,7 @@ public final class GrpcTestNode implements AutoCloseable {
     private GrpcTestNode(TestNode one, Access.SignInConfig ways, boolean allowUnauthenticated) {
         this.testNode = one;
         tokens = new Tokens(one.secrets(), one.clock::now);
-        backups = new Backups(one.useCases.gateway(), this::openBackup);
+        backups = new Backups(one.useCases.gateway(), this::openBackup, state -> state);
         var gate = new Gate(TrustedProxies.parse(TrustedProxies.DEFAULT), Long.MAX_VALUE);
         var access = Access.of(one.gateway, tokens, passwords, ways, AccountOwnerMailer.NONE, allowUnauthenticated);
         feed = new SeatFeed(one.gateway);

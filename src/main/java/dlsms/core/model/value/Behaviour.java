@@ -75,7 +75,9 @@ public enum Behaviour {
     /** A user who accepts an offer for a party can give up their own seat for it. */
     PARTY_MOVES_TO_OFFER(Level.SEVEN),
     /** An erasure removes the reasons of the staff's latest changes that affected the person. */
-    ANNOUNCEMENT_ERASURE(Level.SEVEN);
+    ANNOUNCEMENT_ERASURE(Level.SEVEN),
+    /** A backup can have the activity log from PostgreSQL, which the previous release can't read. */
+    ACTIVITY_IN_BACKUPS(Level.SEVEN);
 
     private final Level level;
 
