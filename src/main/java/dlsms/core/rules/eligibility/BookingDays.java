@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -102,15 +101,11 @@ public final class BookingDays {
 
     /** Of the stays that end on the same day, the one that starts first is released first. */
     private Optional<Instant> firstReleaseTime(List<Slot> stays) {
-        return stays.stream()
-                .collect(Collectors.toMap(
-                        stay -> OpeningPeriods.lastOpeningDay(calendar, stay),
-                        stay -> stay,
-                        BinaryOperator.minBy(Slot.ORDER)))
-                .values()
-                .stream()
-                .map(this::releaseTime)
-                .min(Comparator.naturalOrder());
+        var firstByLastDay = new TreeMap<LocalDate, Slot>();
+        for (Slot stay : stays) {
+            firstByLastDay.merge(OpeningPeriods.lastOpeningDay(calendar, stay), stay, BinaryOperator.minBy(Slot.ORDER));
+        }
+        return firstByLastDay.values().stream().map(this::releaseTime).min(Comparator.naturalOrder());
     }
 
     /** Returns when a stay can be reserved. One that runs into the next day must wait for that day too. */
