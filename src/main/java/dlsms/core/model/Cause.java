@@ -259,7 +259,7 @@ public enum Cause {
      * checked in at the seat.
      */
     SEAT_REPORT_ENDED,
-    /** A member of the party arrived or left, while the room stays in use. */
+    /** The user or a guest arrived or left, while the reservation stays checked in. */
     PARTY_PRESENCE_CHANGED,
     /** The reservation's local times changed, because staff changed the time zone. */
     TIME_ZONE_CHANGED,

@@ -56,13 +56,13 @@ public final class NextSteps {
 
     private NextStep beforeCheckIn(Reservation stored) {
         RuleContext atStart = at(stored.usableFrom());
-        if (DueDeadlines.needsNoCheckIn(atStart, stored)) {
-            return NextStep.AUTOMATIC;
-        }
         Reservation reservation =
                 CarriedBreaks.expected(atStart, stored).orElseGet(() -> extensions.extendDeadlines(atStart, stored));
         if (reservation.isAway()) {
             return returnFromBreak(reservation);
+        }
+        if (DueDeadlines.needsNoCheckIn(atStart, stored)) {
+            return NextStep.AUTOMATIC;
         }
         if (reservation.isPending()) {
             return awaitOthers(reservation);

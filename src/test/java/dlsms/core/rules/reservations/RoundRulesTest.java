@@ -112,6 +112,42 @@ class RoundRulesTest {
     }
 
     @Test
+    void lateRoundLeavesAHolderAloneWhoHasCheckedInToTheNextReservation() {
+        Reservation first = sits(campus.ann, DESK, "09:05");
+        Reservation next = accepted(campus.ann.reserves(DESK, campus.from("09:05", "12:00")));
+        campus.waitsUntil("09:05");
+        campus.waitsUntil("09:07");
+        accepted(campus.ann.checksIn(next));
+        campus.waitsUntil("09:10");
+
+        assertThat(finish("09:00", first)).isEmpty();
+        assertThat(finish("09:10", next)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void automaticCheckInOfTheNextReservationDoesNotAnswerAReport(boolean returns) {
+        campus.sets("{away_minutes: 30, no_check_in: true}");
+        Reservation first = accepted(campus.ann.reserves(DESK, campus.from("08:30", "09:10")));
+        Reservation next = accepted(campus.ann.reserves(DESK, campus.from("09:10", "12:00")));
+        campus.ticksUntil("09:00");
+        finish("09:00", first);
+
+        campus.ticksUntil("09:20");
+        assertThat(campus.open(campus.ann)).singleElement().satisfies(carried -> {
+            assertThat(carried.isReportedEmpty()).isTrue();
+            assertThat(carried.checkInDeadline()).contains(campus.at("09:30"));
+        });
+        if (returns) {
+            accepted(campus.ann.checksIn(next));
+        }
+        campus.ticksUntil("09:31");
+
+        assertThat(campus.open(campus.ann)).hasSize(returns ? 1 : 0);
+        assertThat(toClear().isEmpty()).isEqualTo(returns);
+    }
+
+    @Test
     void lateRoundLeavesTheNextHolderAlone() {
         Reservation first = sits(campus.ann, DESK, "09:05");
         campus.waitsUntil("09:06");
