@@ -53,12 +53,15 @@ final class HelpPages {
 
     private void sendResults(RoutingContext context, String query) {
         Future.fromCompletionStage(
-                        Blocking.computeShared(() -> ResponseBody.of(HelpHtml.renderResults(
-                                        query, search.get().find(query)))
-                                .precompute()),
+                        Blocking.computeShared(() -> resultsPage(query)),
                         context.vertx().getOrCreateContext())
                 .onSuccess(page -> Responses.sendCacheable(context, Responses.HTML, page, "no-cache"))
                 .onFailure(context::fail);
+    }
+
+    private ResponseBody resultsPage(String query) {
+        return ResponseBody.of(HelpHtml.renderResults(query, search.get().find(query)))
+                .precompute();
     }
 
     private static GeneratedFile file(String path) {

@@ -1,6 +1,7 @@
 package dlsms.http;
 
 import dlsms.service.SearchText;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ final class HelpSearch {
     private static final Pattern ENDING = Pattern.compile("(?<=...)(?:ing|ed|es|e|(?<!s)s)$");
     private static final int STEM_LETTERS_MAX = 6;
 
-    /** How many words in the text a word in a title or heading counts as. */
+    /** The weight of a word in a title or heading, relative to one in the body. */
     private static final int HEADING_WEIGHT = 3;
 
     // BM25's usual parameters
@@ -51,12 +52,14 @@ final class HelpSearch {
 
     private static Entry entry(HelpSection section) {
         String headings = (section.pageTitle() + " " + section.heading() + " ").repeat(HEADING_WEIGHT);
-        List<String> stems =
-                stems(headings + String.join(" ", section.passages())).toList();
-        List<Passage> passages = section.passages().stream()
-                .map(text -> new Passage(text, stems(text).collect(Collectors.toUnmodifiableSet())))
-                .toList();
-        return new Entry(section, passages, count(stems.stream()), stems.size());
+        List<String> allStems = new ArrayList<>(stems(headings).toList());
+        List<Passage> passages = new ArrayList<>();
+        for (String text : section.passages()) {
+            List<String> stems = stems(text).toList();
+            allStems.addAll(stems);
+            passages.add(new Passage(text, Set.copyOf(stems)));
+        }
+        return new Entry(section, passages, count(allStems.stream()), allStems.size());
     }
 
     List<Result> find(String query) {

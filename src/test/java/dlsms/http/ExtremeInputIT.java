@@ -122,7 +122,7 @@ class ExtremeInputIT {
     }
 
     @Test
-    void noLongTextFailsACallOrIsQuotedInFull() throws IOException {
+    void longInputIsTruncatedAndCausesNoInternalError() throws IOException {
         int calls = 0;
         for (Endpoint endpoint : endpoints()) {
             for (RequestField field : fields(endpoint).toList()) {

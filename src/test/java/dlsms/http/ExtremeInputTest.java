@@ -80,7 +80,7 @@ class ExtremeInputTest {
     }
 
     @Test
-    void longRuleIsCompleteInTheDetails() {
+    void longRuleValueIsNotTruncatedInDetails() {
         String slots = OpenSpan.format(IntStream.range(0, 48)
                 .mapToObj(number -> new OpenSpan(30 * number, 30 * number + 25))
                 .toList());

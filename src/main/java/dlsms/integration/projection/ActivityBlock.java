@@ -30,7 +30,7 @@ record ActivityBlock(String library, long first, long last, List<Row> rows) {
             return content.position().index();
         }
 
-        /** Returns the numbers of the actor and of the user whose record has changed. */
+        /** Returns the ids of the actor and of the user whose record has changed. */
         Stream<Integer> userIds() {
             return Stream.concat(Stream.of(content.actor().user().value()), toEntry().affectedUserId().stream());
         }
@@ -107,7 +107,7 @@ record ActivityBlock(String library, long first, long last, List<Row> rows) {
         return json;
     }
 
-    /** Decodes a block, and moves its indexes to where restores have moved the history that has {@code ownIndex}. */
+    /** Decodes a block. Each restore shifts the log indexes, so they get the same offset as {@code ownIndex}. */
     static ActivityBlock decode(String text, long ownIndex) {
         JsonObject json = JsonParser.parseString(text).getAsJsonObject();
         long last = json.get("last").getAsLong();

@@ -29,7 +29,7 @@ final class AuditEraser {
                     AND cluster = c.number AND jsonb_exists(after, 'staff') AND after->>'created_at' = :created)
             ON CONFLICT (cluster, user_id) DO UPDATE SET erased_index = NULL""";
 
-    /** Like {@link #ENQUEUE}, for the accounts of an old epoch that a new epoch lacks or has as erased. */
+    /** Like {@link #ENQUEUE}, for accounts that exist in the old epoch but are missing or erased in the new one. */
     private static final String ENQUEUE_MISSED = """
             INSERT INTO projection.pending_erasures (cluster, user_id)
             SELECT c.number, old.id FROM projection.users old, projection.clusters c

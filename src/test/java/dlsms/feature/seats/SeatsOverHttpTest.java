@@ -73,7 +73,7 @@ class SeatsOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
-    void areasCountTheirSeatsWithoutRetiredOnes() {
+    void areaSeatCountExcludesRetiredSeats() {
         JsonCalls staff = JsonCalls.staff(node);
         List<String> ids = Stream.of("Hall", "Hall", "Hall", "Attic")
                 .map(area -> staff.ok("POST /v1/branches/Annex/seats", "{'area':'" + area + "'}"))

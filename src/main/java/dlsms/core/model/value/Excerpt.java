@@ -3,7 +3,7 @@ package dlsms.core.model.value;
 /** Limits the length of an error message, which may quote input of any length. */
 public final class Excerpt {
 
-    /** gRPC sends a message twice, encoded, in trailers of 8 KiB. This many characters fit in any script. */
+    /** Keeps an error within gRPC's 8 KiB of trailers, which hold its text twice, even if it isn't ASCII. */
     private static final int CHARS_MAX = 500;
 
     private Excerpt() {}

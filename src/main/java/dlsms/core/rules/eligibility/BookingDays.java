@@ -45,7 +45,7 @@ public final class BookingDays {
     private final Map<LocalDate, Optional<Instant>> drawTimes = new TreeMap<>();
 
     /**
-     * Takes from the state what the days depend on, which is cheap.
+     * Copies the rules and draw times from the state, which is cheap.
      *
      * @param scope the area and the group
      */
@@ -60,7 +60,7 @@ public final class BookingDays {
                         rulesByDay.put(day, state.rules().resolve(scope, day).rules()));
     }
 
-    /** Works out the days, on any thread. */
+    /** Computes the days. May be called on any thread. */
     public List<BookingDay> list() {
         return days.stream().map(this::on).toList();
     }
