@@ -78,15 +78,15 @@ public record SeatChange(
 
     /**
      * Returns the changed seat. A change to the closures also removes the seat's past closures, and the end of
-     * maintenance also ends an open-ended closure that has begun. Staff who open a closed seat again, in either way,
-     * have dealt with its report.
+     * maintenance also ends an open-ended closure that has begun. Staff who reopen a seat that was closed until
+     * further notice have dealt with its report. A closure with an end may have had another reason, such as an exam.
      */
     public Seat applyTo(Seat before, Instant now) {
         Seat seat = maintenance.orElse(true) ? before : withoutOpenEndedClosure(before, now);
         Seat after = closing.filter(closure -> !closure.removesAll())
                 .map(closure -> applyTo(seat).withClosures(mergeClosures(seat, closure, now)))
                 .orElseGet(() -> applyTo(seat));
-        return before.isClosedByStaff(now) && !after.isClosedByStaff(now)
+        return before.isClosedIndefinitelyAt(now) && !after.isClosedIndefinitelyAt(now)
                 ? after.with(after.details().report().filter(report -> !report.isOpenEnded()))
                 : after;
     }

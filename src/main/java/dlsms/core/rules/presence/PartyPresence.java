@@ -3,7 +3,6 @@ package dlsms.core.rules.presence;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.ChangedUsers;
@@ -50,17 +49,12 @@ public final class PartyPresence {
                 : Optional.of(LibraryEvent.Changed.updated(Cause.PARTY_PRESENCE_CHANGED, room, after));
     }
 
-    /**
-     * Returns the event for a check-in at a room or desk that is already checked in, or empty if nothing changes. The
-     * arrival is recorded, so that a round that saw the seat empty earlier doesn't report it.
-     */
+    /** Returns the event for a check-in at a room that is already in use, or empty if nothing changes. */
     public static Optional<LibraryEvent> onMemberJoined(RuleContext context, Reservation room, UserId member) {
-        boolean isFirstArrival = context.has(Behaviour.ROUNDS)
-                ? isCheckedInWithoutArrival(room)
-                        || room.isCheckedInByGate()
-                                && room.details().stay().lastArrival().isEmpty()
-                : isCheckedInWithoutArrival(room) && context.seatOf(room).isShared();
-        Reservation attendedRoom = isFirstArrival ? Stays.withArrival(room, context.now()) : room;
+        Reservation attendedRoom =
+                isCheckedInWithoutArrival(room) && context.seatOf(room).isShared()
+                        ? Stays.withArrival(room, context.now())
+                        : room;
         return eventIfChanged(room, withPresence(attendedRoom, member, true));
     }
 

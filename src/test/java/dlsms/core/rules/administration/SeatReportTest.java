@@ -133,13 +133,15 @@ class SeatReportTest {
     }
 
     @Test
-    void removingTheCurrentClosureEndsTheReportAndRemovingAPlannedOneDoesNot() {
+    void removingAClosureEndsTheReportOnlyIfItIsCurrentAndOpenEnded() {
         reportsBroken(ann, TABLE);
         Instant now = library.now();
         Instant tomorrow = now.plus(Duration.ofDays(1));
-        changeClosure(new SeatDetails.Closure(new Slot(now, now.plus(Duration.ofHours(3))), ""));
+        changeClosure(new SeatDetails.Closure(new Slot(now, now.plus(Duration.ofHours(3))), "Exam"));
+        changeClosure(SeatDetails.Closure.removalOf(now));
         changeClosure(SeatDetails.Closure.openEnded(tomorrow, ""));
         changeClosure(SeatDetails.Closure.removalOf(tomorrow));
+        changeClosure(SeatDetails.Closure.openEnded(now, "Repair"));
         assertThat(library.state.seatIndex().reportedSeats()).hasSize(1);
 
         changeClosure(SeatDetails.Closure.removalOf(now));
