@@ -16,9 +16,9 @@ import java.util.Optional;
  * @param resumableUntil the originally planned end; present if the user may undo a cancellation or check-out
  * @param continued true if a later reservation continues the stay
  * @param lastArrival the user's latest known arrival, used to recognize outdated gate reports. It is set when the user
- *     returns from a break, and when the user first checks in after an automatic check-in. There is one special case: a
- *     delayed gate report may check in a user who has already left again. The field then holds the time of the exit, so
- *     that any later entry counts as a return
+ *     returns from a break, when the user proves presence at a checked-in desk, and when a member first checks in to a
+ *     room after an automatic check-in. There is one special case: a delayed gate report may check in a user who has
+ *     already left again. The field then holds the time of the exit, so that any later entry counts as a return
  * @param releasedUntil the originally planned end; present if the seat was released because its user was away
  * @param lostUntil the originally planned end; present if the stay is interrupted only because the library has
  *     shortened it

@@ -32,12 +32,17 @@ final class RoundCheck {
     private record Return(Instant knownAt, boolean isUncertain) {}
 
     private final Map<ReservationId, Return> returns = new HashMap<>();
+    private final Map<UserId, Instant> entriesKnownAt = new HashMap<>();
 
     RoundCheck(Observations observations) {
         this.observations = observations;
     }
 
     void check(Step step) {
+        if (step.command() instanceof PresenceCommand.PassGate pass
+                && pass.passage().entered()) {
+            entriesKnownAt.put(pass.user(), step.time());
+        }
         if (step.command() instanceof PresenceCommand.FinishRound round
                 && !(step.outcome() instanceof Outcome.Rejected)) {
             step.changes(Reservation.class).stream()
@@ -98,6 +103,10 @@ final class RoundCheck {
                         && !held.isAway()
                         && held.slot().contains(step.time())
                         && returnSince(seen).isEmpty()
+                        && held.members().stream()
+                                .allMatch(member -> entriesKnownAt
+                                        .getOrDefault(member, Instant.MIN)
+                                        .isBefore(seen.time()))
                         && step.time().isBefore(seen.time().plus(DELAY_MAX)))
                 .ifPresent(held -> report(Promise.NO_SEAT_IS_WASTED, "a round leaves an empty seat unreported", held));
     }

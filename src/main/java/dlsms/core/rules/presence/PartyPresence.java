@@ -3,6 +3,7 @@ package dlsms.core.rules.presence;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.ChangedUsers;
@@ -56,6 +57,16 @@ public final class PartyPresence {
                         ? Stays.withArrival(room, context.now())
                         : room;
         return eventIfChanged(room, withPresence(attendedRoom, member, true));
+    }
+
+    /**
+     * Like {@link #onMemberJoined}, for somebody who has given the required proof themselves. At a desk, the arrival is
+     * recorded, so that a round that saw the desk empty earlier doesn't report it.
+     */
+    public static Optional<LibraryEvent> onOwnProof(RuleContext context, Reservation present, UserId member) {
+        return context.has(Behaviour.ROUNDS) && !context.seatOf(present).isShared()
+                ? eventIfChanged(present, Stays.withArrival(present, context.now()))
+                : onMemberJoined(context, present, member);
     }
 
     /** Returns whether the room was checked in automatically, and nobody is known to have come. */

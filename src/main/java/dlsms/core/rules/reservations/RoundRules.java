@@ -76,7 +76,17 @@ final class RoundRules {
                 .filter(held -> PresenceRules.isPresent(held)
                         && held.slot().contains(context.now())
                         && area.contains(context.seatOf(held))
-                        && hasNotReturned(held, seenAt));
+                        && hasNotReturned(held, seenAt)
+                        && !hasEnteredSince(context, held, seenAt));
+    }
+
+    /** Without a break, a gate entry changes only the account. */
+    private static boolean hasEnteredSince(RuleContext context, Reservation held, Instant seenAt) {
+        String branch = context.seatOf(held).branch();
+        return held.members().stream()
+                .flatMap(member -> context.state().user(member).stream())
+                .flatMap(user -> user.details().history().passage().stream())
+                .anyMatch(passage -> !passage.time().isBefore(seenAt) && passage.showsPresence(branch, context.now()));
     }
 
     private static boolean hasNotReturned(Reservation held, Instant seenAt) {

@@ -21,6 +21,7 @@ import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,6 +146,62 @@ class RoundRulesTest {
 
         assertThat(campus.open(campus.ann)).hasSize(returns ? 1 : 0);
         assertThat(toClear().isEmpty()).isEqualTo(returns);
+    }
+
+    @Test
+    void carriedReportIsPostponedByAnOutage() {
+        campus.sets("{away_minutes: 30, no_check_in: true}");
+        Reservation first = accepted(campus.ann.reserves(DESK, campus.from("08:30", "09:10")));
+        accepted(campus.ann.reserves(DESK, campus.from("09:10", "12:00")));
+        campus.ticksUntil("09:00");
+        finish("09:00", first);
+
+        campus.library.outage(Duration.ofMinutes(45));
+        campus.ticksUntil("09:50");
+
+        assertThat(campus.open(campus.ann)).singleElement().matches(Reservation::isReportedEmpty);
+    }
+
+    @Test
+    void everyOwnCheckInCountsAsAReturn() {
+        campus.sets("{no_check_in: true}");
+        Reservation desk = accepted(campus.ann.reserves(DESK, campus.from("08:30", "12:00")));
+        campus.ticksUntil("08:35");
+        accepted(campus.ann.checksIn(desk));
+        campus.ticksUntil("09:03");
+        accepted(campus.ann.checksIn(desk));
+        campus.ticksUntil("09:10");
+
+        assertThat(finish("09:00", desk)).isEmpty();
+    }
+
+    @Test
+    void gateEntryAfterTheSightingCountsAsAReturn() {
+        campus.sets("{presence: 'desk'}");
+        Reservation desk = sits(campus.ann, DESK, "12:00");
+        campus.ticksUntil("08:50");
+        campus.passes(campus.ann, false, "08:50");
+        campus.ticksUntil("09:03");
+        campus.passes(campus.ann, true, "09:03");
+        campus.ticksUntil("09:10");
+
+        assertThat(finish("09:00", desk)).isEmpty();
+        assertThat(finish("09:05", desk)).hasSize(1);
+    }
+
+    @Test
+    void checkInWithoutOwnProofDoesNotHideADelayedExit() {
+        campus.sets("{presence: 'desk', away_minutes: 30}");
+        Reservation desk = accepted(campus.ann.reserves(DESK, campus.from("08:30", "12:00")));
+        campus.ticksUntil("08:30");
+        campus.passes(campus.ann, true, "08:30");
+        campus.ticksUntil("09:05");
+        accepted(campus.ann.checksIn(desk));
+        campus.ticksUntil("09:10");
+
+        campus.passes(campus.ann, false, "09:00");
+
+        assertThat(campus.open(campus.ann)).singleElement().matches(Reservation::isAway);
     }
 
     @Test
