@@ -219,6 +219,19 @@ class CarriedBreaksTest {
     }
 
     @Test
+    void moveByStaffThatLeavesLessThanACheckInWindowCausesNoPenalty() {
+        campus.sets("{no_shows_max: 1}");
+        Reservation desk = accepted(campus.ben.reserves(Campus.TABLE, campus.from("10:00", "10:20")));
+        campus.ticksUntil("10:10");
+        Reservation moved = accepted(campus.library.does(new LibraryCommand.Move(desk.id(), Campus.OTHER_TABLE)));
+
+        campus.ticksUntil("10:30");
+
+        assertThat(campus.status(moved)).isEqualTo(Reservation.Status.CANCELLED);
+        accepted(campus.ben.reserves(Campus.TABLE, campus.from("11:00", "12:00")));
+    }
+
+    @Test
     void moveByStaffKeepsThePostponedCheckIn() {
         stepsAwayAt("09:55", RULES);
         campus.sets(rulesWith("presence: 'code'"));
