@@ -108,7 +108,7 @@ final class Observations {
         step.changes(Seat.class).stream()
                 .filter(change -> change.record().details().retired()
                         || change.before().stream().anyMatch(seat -> seat.isClosedIndefinitelyAt(now))
-                                && !change.record().isClosedIndefinitelyAt(now))
+                                && !change.record().isClosedByStaff(now))
                 .forEach(change -> brokenSeats.remove(change.record().id()));
         if (step.command() instanceof LibraryCommand.EndSeatReport end) {
             occupiedSeats.remove(end.seat());

@@ -86,7 +86,7 @@ public record SeatChange(
         Seat after = closing.filter(closure -> !closure.removesAll())
                 .map(closure -> applyTo(seat).withClosures(mergeClosures(seat, closure, now)))
                 .orElseGet(() -> applyTo(seat));
-        return before.isClosedIndefinitelyAt(now) && !after.isClosedIndefinitelyAt(now)
+        return before.isClosedIndefinitelyAt(now) && !after.isClosedByStaff(now)
                 ? after.with(after.details().report().filter(report -> !report.isOpenEnded()))
                 : after;
     }

@@ -63,10 +63,16 @@ public final class PartyPresence {
      * Like {@link #onMemberJoined}, for somebody who has given the required proof themselves. At a desk, the arrival is
      * recorded, so that a round that saw the desk empty earlier doesn't report it.
      */
-    public static Optional<LibraryEvent> onOwnProof(RuleContext context, Reservation present, UserId member) {
-        return context.has(Behaviour.ROUNDS) && !context.seatOf(present).isShared()
-                ? eventIfChanged(present, Stays.withArrival(present, context.now()))
-                : onMemberJoined(context, present, member);
+    public static Optional<LibraryEvent> onOwnProof(
+            RuleContext context, Reservation present, UserId member, Instant time) {
+        if (!context.has(Behaviour.ROUNDS) || context.seatOf(present).isShared()) {
+            return onMemberJoined(context, present, member);
+        }
+        boolean isLatest = time.isAfter(present.checkedIn().orElseThrow())
+                && present.details().stay().lastArrival().stream().allMatch(time::isAfter);
+        return isLatest && context.now().isBefore(present.slot().end())
+                ? eventIfChanged(present, Stays.withArrival(present, time))
+                : Optional.empty();
     }
 
     /** Returns whether the room was checked in automatically, and nobody is known to have come. */

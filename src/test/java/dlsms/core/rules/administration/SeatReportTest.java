@@ -142,6 +142,8 @@ class SeatReportTest {
         changeClosure(SeatDetails.Closure.openEnded(tomorrow, ""));
         changeClosure(SeatDetails.Closure.removalOf(tomorrow));
         changeClosure(SeatDetails.Closure.openEnded(now, "Repair"));
+        changeClosure(new SeatDetails.Closure(new Slot(now, tomorrow), "Repair"));
+        changeClosure(SeatDetails.Closure.openEnded(now, "Repair"));
         assertThat(library.state.seatIndex().reportedSeats()).hasSize(1);
 
         changeClosure(SeatDetails.Closure.removalOf(now));

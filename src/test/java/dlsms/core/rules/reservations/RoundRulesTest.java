@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rounds, and the clearing of seats. The clock starts at 08:00. */
@@ -160,6 +161,34 @@ class RoundRulesTest {
         campus.ticksUntil("09:50");
 
         assertThat(campus.open(campus.ann)).singleElement().matches(Reservation::isReportedEmpty);
+    }
+
+    @Test
+    void carriedReportKeepsTheGateCheckInSoThatADelayedExitCounts() {
+        campus.sets("{presence: 'desk', away_minutes: 30}");
+        Reservation first = accepted(campus.ann.reserves(DESK, campus.from("08:30", "09:10")));
+        accepted(campus.ann.reserves(DESK, campus.from("09:10", "12:00")));
+        campus.ticksUntil("08:30");
+        campus.passes(campus.ann, true, "08:30");
+        campus.ticksUntil("09:00");
+        finish("09:00", first);
+        campus.ticksUntil("09:15");
+
+        campus.passes(campus.ann, true, "09:05");
+        assertThat(campus.open(campus.ann)).singleElement().matches(each -> !each.isAway());
+        campus.passes(campus.ann, false, "09:08");
+
+        assertThat(campus.open(campus.ann)).singleElement().matches(Reservation::isAway);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"08:55, 1", "09:02, 0"})
+    void scanCountsAsAReturnAtTheTimeOfScanning(String scannedAt, int reports) {
+        Reservation desk = sits(campus.ann, DESK, "12:00");
+        campus.waitsUntil("09:04");
+        campus.ann.does(new PresenceCommand.Arrive(campus.ann.id(), area, campus.at(scannedAt), List.of()));
+
+        assertThat(finish("09:00", desk)).hasSize(reports);
     }
 
     @Test
