@@ -150,6 +150,21 @@ class RoundRulesTest {
     }
 
     @Test
+    void carriedReportLastsAtLeastUntilTheNextCheckInDeadline() {
+        campus.sets("{away_minutes: 30, no_check_in: true}");
+        Reservation first = accepted(campus.ann.reserves(DESK, campus.from("08:30", "09:20")));
+        accepted(campus.ann.reserves(DESK, campus.from("09:20", "12:00")));
+        campus.ticksUntil("09:00");
+        finish("09:00", first);
+
+        campus.ticksUntil("09:32");
+
+        assertThat(campus.open(campus.ann))
+                .singleElement()
+                .satisfies(carried -> assertThat(carried.checkInDeadline()).contains(campus.at("09:35")));
+    }
+
+    @Test
     void carriedReportIsPostponedByAnOutage() {
         campus.sets("{away_minutes: 30, no_check_in: true}");
         Reservation first = accepted(campus.ann.reserves(DESK, campus.from("08:30", "09:10")));
