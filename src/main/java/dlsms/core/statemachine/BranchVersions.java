@@ -2,6 +2,7 @@ package dlsms.core.statemachine;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
 import dlsms.core.model.CustomTexts;
 import dlsms.core.model.DailyDrawRecord;
 import dlsms.core.model.LibraryEvent;
@@ -69,7 +70,7 @@ final class BranchVersions {
 
     /** @param before the state before {@code event} is applied */
     void beforeEvent(long logIndex, LibraryEvent event, LibraryState before) {
-        event.recordChange().ifPresent(changed -> {
+        event.recordChange().filter(changed -> !recordsOnlyArrival(changed)).ifPresent(changed -> {
             changed.before().ifPresent(record -> bumpVersionFor(logIndex, record, before));
             changed.after().ifPresent(record -> bumpVersionFor(logIndex, record, before));
         });
@@ -87,6 +88,14 @@ final class BranchVersions {
                             .toList(),
                     before);
         }
+    }
+
+    /** No list shows the time of an arrival, so a repeated check-in leaves the cached lists valid. */
+    private static boolean recordsOnlyArrival(LibraryEvent.Changed changed) {
+        return changed.cause() == Cause.PARTY_PRESENCE_CHANGED
+                && changed.before().orElseThrow() instanceof Reservation before
+                && changed.record() instanceof Reservation after
+                && before.party().equals(after.party());
     }
 
     private void bumpVersionFor(long logIndex, StateRecord record, LibraryState state) {
