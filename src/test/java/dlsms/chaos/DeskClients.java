@@ -178,6 +178,7 @@ final class DeskClients {
                 .setSeatId(seat)
                 .build();
         var moved = desk.call(ReservationServiceGrpc::newBlockingStub, stub -> stub.moveReservation(request));
+        mails.recordNewSeat(from.studentId(), seat);
         recordAcknowledged(Step.MOVED, from.studentId(), Topic.MOVED);
         return new Item.Reserved(moved.getId(), from.studentId(), seat, from.span());
     }

@@ -20,6 +20,7 @@ final class ExpectedMails {
     static final String DOMAIN = "uni.example";
 
     private final Set<ExpectedMail> expected = new LinkedHashSet<>();
+    private final Map<String, Integer> newSeatsByAddress = new HashMap<>();
 
     enum Topic {
         RESERVED("is reserved for you"),
@@ -45,13 +46,6 @@ final class ExpectedMails {
     }
 
     private record ExpectedMail(String to, Topic topic) {
-        static Optional<ExpectedMail> of(Mail mail) {
-            return Stream.of(Topic.values())
-                    .filter(topic -> mail.subject().contains(topic.inSubject))
-                    .findFirst()
-                    .map(topic -> new ExpectedMail(mail.to(), topic));
-        }
-
         @Override
         public String toString() {
             return topic + " to " + to;
@@ -66,6 +60,21 @@ final class ExpectedMails {
         expected.add(new ExpectedMail(address(studentId), topic));
     }
 
+    /** A move whose confirmation is still queued is announced by a confirmation that names the new seat. */
+    synchronized void recordNewSeat(String studentId, int seat) {
+        newSeatsByAddress.put(address(studentId), seat);
+    }
+
+    private Optional<ExpectedMail> identify(Mail mail) {
+        boolean namesNewSeat = newSeatsByAddress.get(mail.to()) instanceof Integer seat
+                && mail.subject().startsWith("Seat " + seat + " ");
+        return Stream.of(Topic.values())
+                .filter(topic -> mail.subject().contains(topic.inSubject))
+                .findFirst()
+                .map(topic ->
+                        new ExpectedMail(mail.to(), topic == Topic.RESERVED && namesNewSeat ? Topic.MOVED : topic));
+    }
+
     synchronized boolean haveArrived(List<Mail> received) {
         return missing(received).isEmpty();
     }
@@ -77,7 +86,7 @@ final class ExpectedMails {
         Map<ExpectedMail, String> firstIds = new HashMap<>();
         Map<String, ExpectedMail> firstUses = new HashMap<>();
         for (Mail mail : received) {
-            Optional<ExpectedMail> found = ExpectedMail.of(mail).filter(expected::contains);
+            Optional<ExpectedMail> found = identify(mail).filter(expected::contains);
             if (found.isEmpty()) {
                 broken.add("no acknowledged write explains " + mail);
                 continue;
@@ -100,9 +109,9 @@ final class ExpectedMails {
                 .toList();
     }
 
-    private static Set<ExpectedMail> arrived(List<Mail> received) {
+    private Set<ExpectedMail> arrived(List<Mail> received) {
         var arrived = new HashSet<ExpectedMail>();
-        received.forEach(mail -> ExpectedMail.of(mail).ifPresent(arrived::add));
+        received.forEach(mail -> identify(mail).ifPresent(arrived::add));
         return arrived;
     }
 

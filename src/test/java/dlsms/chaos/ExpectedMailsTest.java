@@ -36,6 +36,17 @@ class ExpectedMailsTest {
     }
 
     @Test
+    void confirmationAnnouncesAMoveOnlyIfItNamesTheNewSeat() {
+        due.recordNewSeat("ann", 7);
+        var oldSeat = new Mail(MOVED.to(), "Seat 70 is reserved for you", "<3>");
+        var newSeat = new Mail(MOVED.to(), "Seat 7 is reserved for you", "<4>");
+
+        assertThat(due.check(List.of(OFFER, oldSeat, newSeat))).isEmpty();
+        assertThat(due.check(List.of(OFFER, oldSeat)))
+                .containsExactly("the email MOVED to ann@uni.example has not arrived");
+    }
+
+    @Test
     void missingEmailIsDetected() {
         assertThat(due.haveArrived(List.of(MOVED))).isFalse();
         assertThat(due.check(List.of(MOVED))).containsExactly("the email SEAT_FREE to bob@uni.example has not arrived");
