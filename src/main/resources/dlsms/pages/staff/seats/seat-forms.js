@@ -186,7 +186,7 @@ export function editSeats(seatList, onDone) {
     ${singleSeat ? field(say('staff.label'), 'label', singleSeat.label, { max: labelCharsMax, focus: true }) : nothing}
     ${featureBoxes(commonFeatures, features, mixedFeatures)}
     ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
-    ${people === '1' ? nothing : html`<p class="small">${say('staff.people-each-how')}</p>`}
+    ${people === '1' ? nothing : html`<p class="small">${say('staff.lower-capacity')}</p>`}
     ${singleSeat ? field(say('staff.note'), 'note', singleSeat.note) : nothing}
     ${areaField(area, area !== '')}
     ${reasonField()}
