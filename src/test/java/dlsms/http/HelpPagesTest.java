@@ -114,6 +114,10 @@ class HelpPagesTest extends SingleNodeTestBase {
     @CsvSource({
         "fire alarm, /help/guide/closing#fire-alarm-wi-fi-failure-or-another-emergency",
         "Can we take payments or fines?, /help/reference/not-included",
+        "Can a monthly report be emailed automatically?, /help/reference/not-included#statistics",
+        "I imported the wrong file, /help/reference/not-included#undoing-mistakes",
+        "The system is down, /help/guide/first-steps",
+        "How do I ban a student?, /help/guide/suspensions",
         "LOCKER, /help/guide/lockers",
         "closing days, /help/guide/closing",
         "kubernetes, /help/running/kubernetes"
