@@ -2,7 +2,6 @@ package dlsms.cli;
 
 import dlsms.docs.GeneratedPage;
 import dlsms.docs.Markdown;
-import dlsms.server.config.NodeOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,8 +22,8 @@ class CommandsPageTest {
             # Commands
 
             The tool is `dlsms` with the package, and `bin/dlsms` in a checkout. `dlsms COMMAND --help` has the full
-            description and explains each option. All commands have the same [exit codes](reference.md#exit-codes).
-            `NODE-OPTIONS` stands for the [options of a node](options.md).
+            description and the further options. All commands have the same [exit codes](reference.md#exit-codes).
+            `node`, `mail test` and `sign-in test` take the [options of a node](options.md).
             """;
 
     private final List<CommandSpec> commands = runnable(Main.commandLine())
@@ -76,19 +75,13 @@ class CommandsPageTest {
                         part -> mixin.isInstance(part.userObject()) ? part.options().stream() : optionsOf(mixin, part));
     }
 
+    /** Returns the command with its parameters and required options. */
     private static String synopsis(CommandSpec command) {
-        var options = new ArrayList<>(command.options());
-        options.removeIf(option -> option.hidden() || option.usageHelp() || option.versionHelp());
-        options.removeAll(optionsOf(ClusterOptions.class, command).toList());
-        options.removeAll(optionsOf(Output.class, command).toList());
         var words = new ArrayList<>(List.of(name(command)));
-        if (Stream.of(NodeOption.values()).allMatch(option -> command.findOption(option.flag()) != null)) {
-            options.removeIf(option -> Stream.of(NodeOption.values())
-                    .anyMatch(nodeOption -> nodeOption.flag().equals(option.longestName())));
-            words.add("[NODE-OPTIONS]");
-        }
-        command.positionalParameters().forEach(parameter -> words.add(bracketed(parameter, parameter.paramLabel())));
-        options.forEach(option -> words.add(bracketed(option, label(option))));
+        command.positionalParameters()
+                .forEach(parameter ->
+                        words.add(isRequired(parameter) ? parameter.paramLabel() : "[" + parameter.paramLabel() + "]"));
+        command.options().stream().filter(CommandsPageTest::isRequired).forEach(option -> words.add(label(option)));
         return String.join(" ", words);
     }
 
@@ -101,8 +94,8 @@ class CommandsPageTest {
     }
 
     /** An argument of a group is required only together with that group. */
-    private static String bracketed(ArgSpec argument, String label) {
-        return argument.required() && argument.group() == null ? label : "[" + label + "]";
+    private static boolean isRequired(ArgSpec argument) {
+        return argument.required() && argument.group() == null;
     }
 
     /** Returns the first sentence of the description, without an example. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the examples in docs/api/api.md work. Each has a node of its own, because both reserve seat 1. */
+/** Checks that the example in docs/api/api.md works. */
 class DocumentedExamplesTest {
 
     private static final String DOCUMENTED_SERVER = "http://127.0.0.1:8081";
@@ -42,16 +42,9 @@ class DocumentedExamplesTest {
         String commands = codeBlocks("sh");
         assertThat(commands).contains(DOCUMENTED_SERVER, ":checkIn");
 
-        String output =
-                run("bash", commands.replace(DOCUMENTED_SERVER, node.uri("").toString()));
+        String output = run(commands.replace(DOCUMENTED_SERVER, node.uri("").toString()));
 
         assertThat(withoutTimes(output)).isEqualTo(withoutTimes(codeBlocks("json")));
-    }
-
-    @Test
-    void pythonExampleReservesASeat() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")));
-        assertThat(run("/usr/bin/python3", codeBlocks("python"))).isEqualTo("Seat 1 CONFIRMED\n");
     }
 
     /** Returns the page's code blocks in one language, joined in their order. */
@@ -63,10 +56,9 @@ class DocumentedExamplesTest {
                 .collect(Collectors.joining());
     }
 
-    private String run(String interpreter, String program) throws IOException, InterruptedException {
+    private String run(String program) throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("example"), program);
-        var builder = new ProcessBuilder(interpreter, file.toString()).redirectErrorStream(true);
-        builder.environment().put("DLSMS", node.uri("").toString());
+        var builder = new ProcessBuilder("bash", file.toString()).redirectErrorStream(true);
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();

@@ -164,7 +164,7 @@ class GatesTest {
 
     private Process client(Path folder, String itsKey, String cards) throws IOException {
         Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")));
-        String program = Files.readString(Path.of("docs/api/devices.md")).split("```python\n|```\n")[1];
+        String program = Files.readString(Path.of("docs/using/gate.py"));
         assertThat(program.lines()).hasSizeLessThanOrEqualTo(30);
         var builder = new ProcessBuilder("/usr/bin/python3", "-c", program)
                 .directory(folder.toFile())

@@ -286,7 +286,7 @@ class RoomDevicesTest {
 
     private List<String> runClient(Path folder, String itsKey, String cards) throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")));
-        String program = Files.readString(Path.of("docs/api/devices.md")).split("```python\n|```\n")[3];
+        String program = Files.readString(Path.of("docs/using/door.py"));
         assertThat(program.lines()).hasSizeLessThanOrEqualTo(30);
         var builder = new ProcessBuilder("/usr/bin/python3", "-c", program, "echo", "unlocked")
                 .redirectErrorStream(true)
