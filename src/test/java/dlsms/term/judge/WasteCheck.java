@@ -52,8 +52,8 @@ final class WasteCheck {
     /** The entries that wait for a notification. Most of the waitlist is spent or over. */
     private final Map<WaitlistId, WaitlistEntry> waiting = new TreeMap<>();
 
-    /** The entry, seat and time of each check that is planned for the end of a limit. */
-    private final Set<List<?>> limitChecks = new HashSet<>();
+    /** The ends of limits that are still to be checked. */
+    private final Set<LimitEnd> limitEnds = new HashSet<>();
 
     /** The entries that have had an offer, and may have missed other time meanwhile. */
     private final Set<WaitlistId> offeredEntries = new HashSet<>();
@@ -63,6 +63,8 @@ final class WasteCheck {
 
     /** @param nextEntries the entries that were waiting then, and that no other offer kept from the seat */
     private record EndedTurn(Instant time, List<WaitlistId> nextEntries) {}
+
+    private record LimitEnd(WaitlistId entry, SeatId seat, Instant time) {}
 
     private enum Occasion {
         RELEASE("a released seat"),
@@ -327,7 +329,11 @@ final class WasteCheck {
                 instanceof Outcome.Rejected why)) {
             return false;
         }
-        var later = new Vacancy(Occasion.END_OF_LIMIT, vacancy.seat(), vacancy.slot(), Optional.empty());
+        if (vacancy.occasion() == Occasion.END_OF_LIMIT && !LIMITS_THAT_END.contains(why.refusal())) {
+            // The limit is over, so an end that it had before a change no longer means anything.
+            limitEnds.removeIf(
+                    end -> end.entry().equals(entry.id()) && end.seat().equals(vacancy.seat()));
+        }
         // While a turnover keeps the seat, the rules count the limit with the entry's whole period. No time is lost.
         boolean awaitsTurnover = entry.requestedPeriod()
                 .filter(period -> period.from(observations.now()).start().isBefore(wanted.start()))
@@ -335,14 +341,19 @@ final class WasteCheck {
         why.possibleFrom()
                 .filter(end -> LIMITS_THAT_END.contains(why.refusal()) && end.isAfter(observations.now()))
                 .map(end -> awaitsTurnover && end.isBefore(wanted.start()) ? wanted.start() : end)
-                .filter(end ->
-                        end.isBefore(vacancy.slot().end()) && limitChecks.add(List.of(entry.id(), later.seat(), end)))
-                .ifPresent(end -> checkAt(
-                        end,
-                        () -> Optional.ofNullable(waiting.get(entry.id()))
-                                .filter(current -> current.end().isPresent() || !offeredEntries.contains(entry.id()))
-                                .ifPresent(current -> check(current, later))));
+                .filter(vacancy.slot().end()::isAfter)
+                .map(end -> new LimitEnd(entry.id(), vacancy.seat(), end))
+                .filter(limitEnds::add)
+                .ifPresent(end -> checkAt(end.time(), () -> checkEndOfLimit(end, vacancy.slot())));
         return true;
+    }
+
+    private void checkEndOfLimit(LimitEnd end, Slot free) {
+        if (limitEnds.remove(end)
+                && waiting.get(end.entry()) instanceof WaitlistEntry entry
+                && (entry.end().isPresent() || !offeredEntries.contains(entry.id()))) {
+            check(entry, new Vacancy(Occasion.END_OF_LIMIT, end.seat(), free, Optional.empty()));
+        }
     }
 
     private boolean hasOpenOffer(UserId user, SeatId seat, Slot wanted) {
