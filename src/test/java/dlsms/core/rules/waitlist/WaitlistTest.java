@@ -17,8 +17,10 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LastIds;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.Library;
@@ -157,6 +159,37 @@ class WaitlistTest {
 
         assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "Come")))
                 .isEqualTo(new Outcome.Notified(entry.withNotifiedAt(library.now()), "S1", "Come"));
+    }
+
+    @Test
+    void notificationByStaffSkipsEntriesWithAPeriod() {
+        Reservation taken = library.reserved(2, 1, hours(5, 6));
+        WaitlistEntry withPeriod = waitForFirstSeat(library, taken.slot());
+        WaitlistEntry younger = library.waits(2, "Main");
+
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "Come")))
+                .isEqualTo(new Outcome.Notified(younger.withNotifiedAt(library.now()), "S2", "Come"));
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
+
+        library.cancel(taken);
+        assertThat(library.state.waitlistEntry(withPeriod.id()).flatMap(WaitlistEntry::offer))
+                .isPresent();
+    }
+
+    @Test
+    void notificationByStaffUsesUpAnEntryWithAPeriodAtThePreviousLevel() {
+        Library old = Library.openAt(Level.SIX);
+        WaitlistEntry entry =
+                waitForFirstSeat(old, old.reserved(2, 1, hours(5, 6)).slot());
+
+        assertThat(old.does(new LibraryCommand.Notify(new SeatId(1), "Come")))
+                .isEqualTo(new Outcome.Notified(entry.withNotifiedAt(old.now()), "S1", "Come"));
+    }
+
+    private static WaitlistEntry waitForFirstSeat(Library library, Slot period) {
+        var join = new LibraryCommand.JoinWaitlist(
+                new UserId(1), Optional.of(new SeatId(1)), "", Optional.of(period.start()), Optional.of(period.end()));
+        return ((Outcome.WaitlistJoined) library.does(join)).entry();
     }
 
     @Test

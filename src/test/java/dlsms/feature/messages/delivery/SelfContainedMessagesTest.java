@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.codec.MessageCodec;
 import dlsms.core.model.Guest;
 import dlsms.core.model.NoticeDetails;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.ProfileField;
@@ -190,15 +191,19 @@ class SelfContainedMessagesTest {
         }
 
         @Test
-        void isConfirmedIfStaffNamedASeatThatLacksTheRequestedFeature() {
-            campus.changes(DESK, SeatChanges.equipped(SeatFeature.WINDOW, 1));
-            ben.reserves(DESK, morning);
-            ann.reservesAny(morning, Campus.anyIn("", "window"));
-            campus.library.does(new LibraryCommand.Notify(OTHER_DESK, ""));
+        void isConfirmedIfStaffNamedASeatThatLacksTheRequestedFeatureBeforeTheUpgrade() {
+            var old = new Campus(Level.SIX);
+            var oldMailbox = new Mailbox(old);
+            old.changes(DESK, SeatChanges.equipped(SeatFeature.WINDOW, 1));
+            old.ben.reserves(DESK, morning);
+            old.ann.reservesAny(morning, Campus.anyIn("", "window"));
+            assertThat(old.library.does(new LibraryCommand.Notify(OTHER_DESK, "")))
+                    .isInstanceOf(Outcome.Notified.class);
+            old.library.does(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
 
-            ann.reserves(OTHER_DESK, morning);
+            old.ann.reserves(OTHER_DESK, morning);
 
-            assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("Check in by 10:15");
+            assertThat(oldMailbox.text(old.ann, Kind.OWN_RESERVED)).contains("Check in by 10:15");
         }
 
         @Test
