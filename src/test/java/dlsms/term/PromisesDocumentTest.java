@@ -19,6 +19,7 @@ class PromisesDocumentTest {
 
     private static final Path PAGE = Path.of("docs/reference/promises.md");
     private static final Path JUDGE = Path.of("src/test/java/dlsms/term/judge");
+    private static final Pattern LINK = Pattern.compile("\\[(.*?)]\\(.*?\\)");
 
     @Test
     void tablesListExactlyTheLimitsOfEachPromise() throws IOException {
@@ -32,6 +33,7 @@ class PromisesDocumentTest {
 
         assertThat(Files.readAllLines(PAGE))
                 .filteredOn(line -> line.startsWith("## ") || line.contains("|"))
+                .map(line -> LINK.matcher(line).replaceAll("$1"))
                 .containsExactlyElementsOf(expected);
     }
 

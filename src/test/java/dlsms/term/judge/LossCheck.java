@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Checks {@link Promise#LOSSES_COST_NOTHING} for quotas and the priority in the draw. A quota may still refuse because
- * of the part of a lost stay that was used ({@link PromiseLimit#USED_TIME_COUNTS}).
+ * of the part of a lost stay that was used ({@link PromiseLimit#USE_COUNTS}).
  */
 final class LossCheck {
 

@@ -56,8 +56,10 @@ final class PositionCheck {
         WaitlistEntry entry = change.before().orElse(change.record());
         boolean isAnswered = change.cause() == Cause.OFFER_TAKEN
                 || change.cause() == Cause.WAIT_FULFILLED
-                || observations.excuses(Exemption.NOTIFIED_BY_STAFF, step.command() instanceof LibraryCommand.Notify)
-                || change.cause() == Cause.WAITER_NOTIFIED;
+                || change.cause() == Cause.WAITER_NOTIFIED
+                        && (!(step.command() instanceof LibraryCommand.Notify)
+                                || observations.excuses(
+                                        Exemption.NOTIFIED_BY_STAFF, entry.end().isEmpty()));
         boolean isRemoved = step.command() instanceof LibraryCommand.LeaveWaitlist
                 || step.command() instanceof LibraryCommand.EraseUser
                 || change.cause() == Cause.WAITLIST_LEFT && step.isBy(entry.user());

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks {@link Promise#TAKEN_SEATS_ARE_REPLACED}. Whenever somebody loses time to a closure, it looks at every seat of
- * the branch. It doesn't look for parts of that time, or in other branches ({@link PromiseLimit#SIMILAR_SEAT}).
+ * the branch. A seat in another branch, or one that is free for only a part of that time, is not similar.
  */
 final class ReplacementCheck {
 

@@ -80,7 +80,8 @@ final class RequestCheck {
                     .isPresent()) {
                 report("a draw entry deletes the one for another day", entry.user(), entry.day());
             }
-        } else if (change.after().isPresent() && observations.excuses(Exemption.NEW_TIME_ZONE, changesZone(step))) {
+        } else if (change.after().isPresent()
+                && observations.excuses(Exemption.NEW_TIME_ZONE, changesZone(step) && step.notifies(entry.user()))) {
             startTimes.remove(entry.number());
         } else if (change.after().isEmpty()) {
             if (!step.isBy(entry.user())

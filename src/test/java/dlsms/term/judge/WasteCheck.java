@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Checks {@link Promise#NO_SEAT_IS_WASTED} whenever a seat becomes free or somebody begins to wait. That includes the
  * end of a closure, a loan, a notified user's turn, a suspension and a quota, which need no command.
  *
- * <p>It doesn't look at an entry that has an offer ({@link PromiseLimit#ONE_OFFER}).
+ * <p>It doesn't look at an entry that has an offer ({@link PromiseLimit#OPEN_OFFER}).
  */
 final class WasteCheck {
 
