@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # For bin/check-containers and bin/check-kubernetes: builds substitutes for the images that compose/ names, from
 # unpacked Debian packages and this checkout's JDK and Maven. They declare the same as the real images, as far as
-# compose.yaml and the chart rely on it. Needs lib/engine.sh.
+# compose.yaml and the chart rely on it. Needs lib/engine.sh and lib/released.sh.
 
 postgres_version=17
 root_packages=('?essential' passwd nginx redis-server "postgresql-$postgres_version" wget age curl faketime)
@@ -79,7 +79,8 @@ ENV JAVA_HOME=/opt/java/openjdk LANG=C.UTF-8 PATH=/opt/java/openjdk/bin:/usr/loc
 D
   rm -rf "$extra"
   local name
-  while read -r name; do docker tag check/java "$name"; done < <(sed -n 's/^FROM \([^ ]*\).*/\1/p' compose/Dockerfile)
+  while read -r name; do docker tag check/java "$name"; done \
+    < <(sed -n 's/^FROM \([^ ]*\).*/\1/p' compose/Dockerfile "$(released_checkout)/compose/Dockerfile")
   printf 'FROM check/debian\nSTOPSIGNAL SIGQUIT\n' | image "$(image_of nginx)"
   printf 'FROM check/debian\nVOLUME /data\n' | image "$(image_of redis)"
   image "$(image_of postgres)" <<D
@@ -104,10 +105,16 @@ RUN --mount=type=bind,target=/seed --mount=type=cache,target=/root/.m2 \
 D
 }
 
+released_checkout() { echo "$work/released-$(released_commit)"; }
+
 # Starts the engine with everything that compose/Dockerfile and compose.yaml need.
 start_engine_with_images() {
-  # The image is built offline, with the libraries and plugins that this goal downloads.
-  [[ -e target/lib/shaded.jar ]] || run_build "$home" package
+  local source
+  extract_released "$(released_checkout)"
+  # The images are built offline, with the libraries and plugins that this goal downloads.
+  for source in "$home" "$(released_checkout)"; do
+    [[ -e $source/target/lib/shaded.jar ]] || run_build "$source" package
+  done
   if [[ $(cat "$work/root/complete" 2>/dev/null) != "${root_packages[*]}" || ! -e $work/engine/complete ]]; then
     configure_apt || cannot "no packages of Debian's release $debian_release"
     fetch_engine || cannot "no engine among the packages"
@@ -126,17 +133,20 @@ start_engine_with_images() {
 images_archive() {
   local inputs
   mapfile -t inputs < <(sed -n 's/^!//p' compose/Dockerfile.dockerignore)
-  inputs+=(compose/Dockerfile src/test/installation/lib/images.sh)
+  inputs+=(compose/Dockerfile src/test/installation/lib/images.sh src/test/java/dlsms/process/ReleasedVersion.java)
   inputs+=(':!docs/using/rules') # a link to a folder of src/main
   echo "$work/images-$(git ls-files -z "${inputs[@]}" | xargs -0 sha256sum |
     sha256sum | cut -c1-16).tar"
 }
 
-# Saves dlsms:local for bin/check-kubernetes, with a successor, nginx, and the process that holds a pod's namespaces.
+# Saves dlsms:local for bin/check-kubernetes, with the previous release, a successor, nginx, and the process that holds
+# a pod's namespaces.
 save_images() {
+  docker build -q --network none -t dlsms:released -f "$(released_checkout)/compose/Dockerfile" \
+    "$(released_checkout)" >/dev/null
   printf 'FROM dlsms:local\nLABEL release=next\n' | image dlsms:next
   printf 'FROM check/debian\nCMD ["sleep", "infinity"]\n' | image check/pause:1
   rm -f "$work"/images-*.tar
-  docker save --output "$work/images.tmp" dlsms:local dlsms:next check/pause:1 "$(image_of nginx)"
+  docker save --output "$work/images.tmp" dlsms:{released,local,next} check/pause:1 "$(image_of nginx)"
   mv "$work/images.tmp" "$(images_archive)"
 }
