@@ -69,7 +69,8 @@
     <keycloak.version>26.8.4</keycloak.version>
     <greenmail.version>2.1.19</greenmail.version>
     <ical4j.version>4.5.2</ical4j.version>
-    <s3proxy.version>4.4.0</s3proxy.version>
+    <!-- Maven Central has no jar-with-dependencies of 4.4.0. -->
+    <s3proxy.version>4.1.0</s3proxy.version>
     <axe-core.version>4.14.1</axe-core.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <jazzer.version>0.30.0</jazzer.version>
