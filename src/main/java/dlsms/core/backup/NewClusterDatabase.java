@@ -14,6 +14,7 @@ import dlsms.core.storage.RocksBatch;
 import dlsms.core.storage.RocksFolder;
 import dlsms.core.storage.SnapshotChunk;
 import dlsms.core.storage.StateChange;
+import dlsms.core.storage.StoppedNodeSummary;
 import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogPosition;
@@ -106,7 +107,12 @@ public final class NewClusterDatabase {
             throw new CorruptDataException("the state ends at " + applied + ", expected " + expected.position());
         }
         RocksBatch batch = stagingDb.batch();
-        batch.put(ColumnFamily.META, MetaKey.CLUSTER, cluster);
+        ClusterRecord.Builder successor = cluster.toBuilder();
+        StoppedNodeSummary.readClusterRecord(stagingDb)
+                .ifPresent(old -> successor
+                        .putAllInheritedEntries(old.getInheritedEntriesMap())
+                        .putInheritedEntries(old.getClusterId(), applied.index() % SKIPPED_INDEX_COUNT));
+        batch.put(ColumnFamily.META, MetaKey.CLUSTER, successor.build());
         // Mark all calendar entries as changed now. Calendar apps may have seen changes that are now lost, and they
         // replace an entry only if its time stamp is later than that of their copy.
         Instant now = Collections.max(List.of(Instant.now(), Micros.toInstant(state.stampMicros())));

@@ -66,7 +66,8 @@ public final class ValueCodec {
                                 each.getTokenSecret().toByteArray(),
                                 each.getLastUserId(),
                                 Micros.toInstant(each.getRestored())))
-                        .toList());
+                        .toList(),
+                cluster.getInheritedEntriesMap());
     }
 
     static Found encodeClusterIdentity(Cluster cluster) {

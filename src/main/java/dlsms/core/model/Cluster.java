@@ -4,6 +4,8 @@ import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -12,12 +14,19 @@ import java.util.stream.Stream;
  * @param tokenSecret the key that signs tokens if no secret is configured; never shown
  * @param firstId the id that the installation had before any restore or recovery
  * @param predecessors the earlier clusters in the chain of restores that led to this cluster, oldest first
+ * @param inheritedEntries for each earlier cluster, by its id, the last of its log entries that a restore or recovery
+ *     has kept, counted without skipped indexes
  */
-public record Cluster(String id, byte[] tokenSecret, String firstId, List<Predecessor> predecessors) {
+public record Cluster(
+        String id,
+        byte[] tokenSecret,
+        String firstId,
+        List<Predecessor> predecessors,
+        Map<String, Long> inheritedEntries) {
 
     /** Creates the identity of a cluster that was never restored. */
     public Cluster(String id, byte[] tokenSecret) {
-        this(id, tokenSecret, id, List.of());
+        this(id, tokenSecret, id, List.of(), new TreeMap<>());
     }
 
     /**
@@ -42,6 +51,13 @@ public record Cluster(String id, byte[] tokenSecret, String firstId, List<Predec
                                 .filter(each -> each.includes(user))
                                 .map(Predecessor::secret))
                 .toList();
+    }
+
+    /** Returns {@link #inheritedEntries} together with this cluster, whose entries have no end. */
+    public Map<String, Long> lineage() {
+        var lineage = new TreeMap<>(inheritedEntries);
+        lineage.put(id, Long.MAX_VALUE);
+        return lineage;
     }
 
     /** Returns the oldest secret, which changes only if a restore renews all secrets. */

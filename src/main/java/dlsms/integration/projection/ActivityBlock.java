@@ -5,11 +5,13 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.core.model.Actor;
+import dlsms.core.model.Cluster;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,9 +21,9 @@ import java.util.stream.Stream;
 /**
  * A part of the audit log in a backup: all rows of the log entries {@code first} to {@code last}, inclusive.
  *
- * @param library the id of the library's first cluster, which restores keep
+ * @param lineage the {@link Cluster#lineage} of the cluster that made the backup
  */
-record ActivityBlock(String library, long first, long last, List<Row> rows) {
+record ActivityBlock(Map<String, Long> lineage, long first, long last, List<Row> rows) {
 
     /** @param isIntact false if the row had been tampered with before the backup */
     record Row(AuditRow content, boolean isIntact) {
@@ -63,6 +65,24 @@ record ActivityBlock(String library, long first, long last, List<Row> rows) {
         }
     }
 
+    /**
+     * Returns the part that is also in a cluster's history, or empty if the two are unrelated. After a restore of an
+     * earlier backup, the later log indexes belong to other changes. The part may end before it begins.
+     */
+    Optional<ActivityBlock> sharedWith(Cluster cluster) {
+        long shift = AuditGap.shiftOf(last);
+        return cluster.lineage().entrySet().stream()
+                .filter(each -> lineage.containsKey(each.getKey()))
+                .map(each -> Math.min(each.getValue(), lineage.get(each.getKey())))
+                .max(Long::compare)
+                .map(lastShared -> shift + Math.min(lastShared, last - shift))
+                .map(end -> new ActivityBlock(
+                        lineage,
+                        first,
+                        end,
+                        rows.stream().filter(row -> row.index() <= end).toList()));
+    }
+
     /** Removes what {@link AuditEraser} would remove. */
     ActivityBlock withoutErasedUsers(Predicate<Integer> isErased) {
         Set<Long> entriesAboutErasedUsers = rows.stream()
@@ -70,7 +90,7 @@ record ActivityBlock(String library, long first, long last, List<Row> rows) {
                 .map(Row::index)
                 .collect(Collectors.toSet());
         return new ActivityBlock(
-                library,
+                lineage,
                 first,
                 last,
                 rows.stream()
@@ -80,7 +100,9 @@ record ActivityBlock(String library, long first, long last, List<Row> rows) {
 
     String encode() {
         var json = new JsonObject();
-        json.addProperty("library", library);
+        var clusters = new JsonObject();
+        lineage.forEach(clusters::addProperty);
+        json.add("lineage", clusters);
         json.addProperty("first", first);
         json.addProperty("last", last);
         var array = new JsonArray();
@@ -113,7 +135,9 @@ record ActivityBlock(String library, long first, long last, List<Row> rows) {
         long last = json.get("last").getAsLong();
         long shift = AuditGap.shiftOf(ownIndex) - AuditGap.shiftOf(last);
         return new ActivityBlock(
-                json.get("library").getAsString(),
+                json.getAsJsonObject("lineage").entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, each -> each.getValue().getAsLong())),
                 json.get("first").getAsLong() + shift,
                 last + shift,
                 json.getAsJsonArray("rows").asList().stream()

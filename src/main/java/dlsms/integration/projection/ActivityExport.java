@@ -76,7 +76,7 @@ public final class ActivityExport {
                 .bind("through", exportedIndex)
                 .map((row, _) -> new ActivityBlock.Row(toAuditRow(row), isIntact(row, sealer)))
                 .list();
-        return new ActivityBlock(cluster.firstId(), after + 1, exportedIndex, rows);
+        return new ActivityBlock(cluster.lineage(), after + 1, exportedIndex, rows);
     }
 
     // Rows from before the first seal have none.

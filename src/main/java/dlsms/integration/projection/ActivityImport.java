@@ -63,12 +63,11 @@ public final class ActivityImport {
             return false;
         }
         ProjectionPosition position = current.get();
-        ActivityBlock block = ActivityBlock.decode(text, position.appliedIndex());
-        if (!block.library().equals(cluster.firstId())) {
-            throw new RefusedException("the backup is of another library");
-        }
+        ActivityBlock block = ActivityBlock.decode(text, position.appliedIndex())
+                .sharedWith(cluster)
+                .orElseThrow(() -> new RefusedException("the backup is of another library"));
         for (AuditGap gap : AuditGap.readAll(handle, position.clusterNumber())) {
-            if (!gap.isEmpty() && gap.from() <= block.last() && block.first() <= gap.to()) {
+            if (!gap.isEmpty() && Math.max(gap.from(), block.first()) <= Math.min(gap.to(), block.last())) {
                 fill(handle, position.clusterNumber(), gap, withoutErasedUsers(handle, position.epoch(), block));
             }
         }

@@ -162,6 +162,24 @@ class BackupTest {
     }
 
     @Test
+    void restoresRecordHowMuchOfEachClusterTheyKeep() {
+        long lastKept = source.last().index();
+        String second = Restore.into(target(false), file(backup())).clusterId();
+        source.close();
+        source = new FilledDatabase(restored, "r1");
+        restored = temporary.resolve("again");
+
+        Restore.into(target(false), file(backup()), new Restore.KeyOptions(true, List.of()));
+
+        try (var node = new FilledDatabase(restored, "r1")) {
+            var state = new LibraryState(Policy.DEFAULT);
+            node.records.load(state);
+            assertThat(state.cluster().orElseThrow().inheritedEntries())
+                    .isEqualTo(Map.of("c1", lastKept, second, lastKept));
+        }
+    }
+
+    @Test
     void repeatedRestoresDoNotExhaustIds() {
         int last = 1;
         for (int restores = 0; restores < 1_000; restores++) {

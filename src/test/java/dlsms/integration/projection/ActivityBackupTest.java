@@ -12,6 +12,7 @@ import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -161,10 +162,48 @@ class ActivityBackupTest {
 
     @Test
     void backupOfAnotherLibraryIsRefused() {
-        String block = export(_ -> false).getFirst();
-        var other = new ActivityImport(new Cluster(cluster().id(), new byte[32], "another", List.of()));
+        List<String> backup = exportAs(new Cluster("another", new byte[32]));
 
-        assertThatThrownBy(() -> projection.importBlock(other, block)).hasMessageContaining("another library");
+        assertThatThrownBy(() -> restore(backup)).hasMessageContaining("another library");
+    }
+
+    @Test
+    void changesThatARestoreHasDiscardedFillNoGap() {
+        long lastKept = site.library.applied();
+        List<String> keptRows = site.rows(ROWS);
+        overflowOutbox(true);
+        List<String> newerBackup = exportAs(new Cluster("before the restore", new byte[32]));
+        List<String> ownBackup = export(_ -> false);
+        List<String> rows = site.rows(ROWS);
+        loseDatabase();
+        var restored = new ActivityImport(
+                new Cluster(cluster().id(), new byte[32], "first", List.of(), Map.of("before the restore", lastKept)));
+
+        assertThat(newerBackup).allMatch(block -> projection.importBlock(restored, block));
+
+        assertThat(site.rows(ROWS)).containsAll(keptRows);
+        assertThat(differences(true))
+                .singleElement()
+                .asString()
+                .contains("a gap: the log entries " + (lastKept + 1) + " to ");
+        restore(ownBackup);
+        assertThat(site.rows(ROWS)).isEqualTo(rows);
+    }
+
+    @Test
+    void backupOfARestoredCopyFillsOnlyTheCommonHistory() {
+        long lastShared = site.library.applied();
+        overflowOutbox(true);
+        List<String> backup = exportAs(new Cluster(
+                "copy", new byte[32], "first", List.of(), Map.of(cluster().id(), lastShared)));
+        loseDatabase();
+
+        restore(backup);
+
+        assertThat(differences(true))
+                .singleElement()
+                .asString()
+                .contains("a gap: the log entries " + (lastShared + 1) + " to ");
     }
 
     private void overflowOutbox(boolean isProjected) {
@@ -193,6 +232,14 @@ class ActivityBackupTest {
         return Stream.generate(() -> projection.exportNextBlock(export))
                 .takeWhile(Optional::isPresent)
                 .map(Optional::orElseThrow)
+                .toList();
+    }
+
+    /** Returns the log as if another cluster had written it. */
+    private List<String> exportAs(Cluster other) {
+        return export(_ -> false).stream()
+                .map(text -> ActivityBlock.decode(text, 0))
+                .map(block -> new ActivityBlock(other.lineage(), block.first(), block.last(), block.rows()).encode())
                 .toList();
     }
 
