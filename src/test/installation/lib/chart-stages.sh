@@ -12,19 +12,37 @@ upgrade_with() { helm upgrade dlsms "$chart" --values "$checkout/values.yaml" "$
 
 resources() { kubectl get all,configmap,pvc,pdb --output name | grep -vE '^(pod|replicaset|job)' | xargs; }
 
+upgrade_chart() {
+  take_commands "$home/docs/running/kubernetes.md" "$checkout/steps"
+  follow 'back up'
+  follow upgrade
+  await_cluster
+}
+
+# Installs the previous release as its own guide says, and upgrades it with the same values.
 check_released() {
   local names
-  helm uninstall dlsms --cascade foreground --wait --timeout "${within_seconds}s" >/dev/null
-  helm install dlsms "$released_chart" --values "$checkout/values.yaml" >/dev/null
+  say "stage released"
+  ensure_store
+  take_commands "$run/released/docs/running/kubernetes.md" "$checkout/steps"
+  prepare_namespace released
+  follow_values
+  chart=$released_chart follow install "$patience; $typing; s/helm install.*/& --set image.tag=released/"
   await_cluster
+  expect "images before the upgrade" docker.io/library/dlsms:released "$(images_of_nodes)"
+  start_proxies
   names=$(resources)
   # The previous chart's values have the NetworkPolicy off, and name no proxies for the nodes.
   fails_with 'set networkPolicy.enabled' helm upgrade dlsms "$chart" --reuse-values
-  follow upgrade
+  prepare_load "$(kubectl exec dlsms-0 -- cat /data/node/operator-token)" "$run"
+  upgrade_under_load upgrade_chart tool
+  expect "images after the upgrade" docker.io/library/dlsms:local "$(images_of_nodes)"
   kubectl get networkpolicy dlsms >/dev/null || wrong "the upgrade has added no NetworkPolicy"
   [[ $(resources) == "$names" ]] || wrong "the resources were $names, and are $(resources)"
-  start_proxies
-  expect "lost after the upgrade" "" "$(lost_reservations | xargs)"
+  follow 'back up'
+  expect "backups in S3" 2 "$(backups_in released)"
+  rm -r "$store/dlsms-backups/released"
+  helm uninstall dlsms --cascade foreground --wait --timeout "${within_seconds}s" >/dev/null
 }
 
 is_resizing() { kubectl exec dlsms-0 -- bash -c '! flock --nonblock /dev/shm/resize true'; }
@@ -81,7 +99,7 @@ check_recover() {
   ((nodes >= 3)) || resize grow 3
   ((nodes == 3)) || resize shrink 3
   fails_with 'nothing was done' kubectl exec dlsms-2 -- pod recover
-  reserve "$(count acknowledged)"
+  reserve_next_hour
   tool wait >/dev/null
   follow 'replace volume' 's/data-dlsms-0/& data-dlsms-1/; s/pod dlsms-0/& dlsms-1 --wait=false/'
   await "the doctor advises a recovery" advises_recovery
@@ -89,7 +107,7 @@ check_recover() {
   follow recover
   await_cluster
   expect "lost of $(count acknowledged) reservations after the recovery" "" "$(lost_reservations | xargs)"
-  reserve "$(count acknowledged)"
+  reserve_next_hour
   await "the doctor is content after the recovery" doctor_is_content_with_nodes
 }
 

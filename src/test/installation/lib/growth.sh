@@ -9,9 +9,7 @@ check_one_server() {
   follow_page one-server
   began=$SECONDS
   check_reservation lib1 127.0.0.1
-  mkdir "$work/machines/lib1/root/root/new"
-  cp "$work"/packages/new/*.deb "$work/machines/lib1/root/root/new/"
-  run_step "$(step_for 'lib1, later')"
+  upgrade_package lib1
   [[ $(call GET "/v1/reservations/$reservation") == *'"seat_id"'* ]] || wrong "the reservation is gone after the upgrade"
   on lib1 'systemctl is-active dlsms dlsms-front dlsms-backup.timer; grep -q FRONT_NAME /etc/dlsms/dlsms.conf' ||
     wrong "the upgrade has changed services or settings"

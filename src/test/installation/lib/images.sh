@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # For bin/check-containers and bin/check-kubernetes: builds substitutes for the images that compose/ names, from
 # unpacked Debian packages and this checkout's JDK and Maven. They declare the same as the real images, as far as
-# compose.yaml and the chart rely on it. Needs lib/engine.sh and lib/released.sh.
+# compose.yaml and the chart rely on it. Needs lib/engine.sh.
 
 postgres_version=17
 root_packages=('?essential' passwd nginx redis-server "postgresql-$postgres_version" wget age curl faketime)
@@ -57,7 +57,7 @@ image() {
   docker build -q --network none "${tags[@]}" - >/dev/null
 }
 
-# Usage: make_images ROOT MAVEN JDK, all folders
+# Usage: make_images ROOT MAVEN JDK DOCKERFILE..., of which the first three are folders
 make_images() {
   local root=$1 maven=$2 jdk=$3 extra=$work/extra
   complete_root "$root"
@@ -79,8 +79,7 @@ ENV JAVA_HOME=/opt/java/openjdk LANG=C.UTF-8 PATH=/opt/java/openjdk/bin:/usr/loc
 D
   rm -rf "$extra"
   local name
-  while read -r name; do docker tag check/java "$name"; done \
-    < <(sed -n 's/^FROM \([^ ]*\).*/\1/p' compose/Dockerfile "$(released_checkout)/compose/Dockerfile")
+  while read -r name; do docker tag check/java "$name"; done < <(sed -n 's/^FROM \([^ ]*\).*/\1/p' "${@:4}")
   printf 'FROM check/debian\nSTOPSIGNAL SIGQUIT\n' | image "$(image_of nginx)"
   printf 'FROM check/debian\nVOLUME /data\n' | image "$(image_of redis)"
   image "$(image_of postgres)" <<D
@@ -105,14 +104,12 @@ RUN --mount=type=bind,target=/seed --mount=type=cache,target=/root/.m2 \
 D
 }
 
-released_checkout() { echo "$work/released-$(released_commit)"; }
-
-# Starts the engine with everything that compose/Dockerfile and compose.yaml need.
+# start_engine_with_images [CHECKOUT...]: starts the engine with everything that compose.yaml needs, and the Dockerfiles
+# of this checkout and the others.
 start_engine_with_images() {
-  local source
-  extract_released "$(released_checkout)"
+  local source sources=("$home" "$@")
   # The images are built offline, with the libraries and plugins that this goal downloads.
-  for source in "$home" "$(released_checkout)"; do
+  for source in "${sources[@]}"; do
     [[ -e $source/target/lib/shaded.jar ]] || run_build "$source" package
   done
   if [[ $(cat "$work/root/complete" 2>/dev/null) != "${root_packages[*]}" || ! -e $work/engine/complete ]]; then
@@ -124,9 +121,17 @@ start_engine_with_images() {
   fi
   say "has the packages"
   start_engine || { tail -5 "$work/engine.log" >&2; cannot "the engine doesn't start here"; }
-  make_images "$work/root" "$(dirname "$(dirname "$(readlink -f "$(command -v mvn)")")")" "$java_home"
+  make_images "$work/root" "$(dirname "$(dirname "$(readlink -f "$(command -v mvn)")")")" "$java_home" \
+    "${sources[@]/%//compose/Dockerfile}"
   seed_maven "$HOME/.m2/repository"
   say "has the base images"
+}
+
+# Starts the engine so that it can also build the previous release, and sets released_checkout. Needs lib/released.sh.
+start_engine_for_upgrades() {
+  released_checkout=$work/released-$(released_commit)
+  extract_released "$released_checkout"
+  start_engine_with_images "$released_checkout"
 }
 
 # Prints the name of the archive that save_images writes. It changes with the files that the images are built from.
@@ -139,11 +144,9 @@ images_archive() {
     sha256sum | cut -c1-16).tar"
 }
 
-# Saves dlsms:local for bin/check-kubernetes, with the previous release, a successor, nginx, and the process that holds
-# a pod's namespaces.
+# Saves dlsms:released and dlsms:local for bin/check-kubernetes, with a successor, nginx, and the process that holds a
+# pod's namespaces.
 save_images() {
-  docker build -q --network none -t dlsms:released -f "$(released_checkout)/compose/Dockerfile" \
-    "$(released_checkout)" >/dev/null
   printf 'FROM dlsms:local\nLABEL release=next\n' | image dlsms:next
   printf 'FROM check/debian\nCMD ["sleep", "infinity"]\n' | image check/pause:1
   rm -f "$work"/images-*.tar

@@ -5,7 +5,7 @@
 kubernetes_packages=(kubernetes-{server,node,client}=1.34.3 coredns=1.8.4)
 runtime_packages=(containerd runc containernetworking-plugins etcd-server)
 host_address=10.244.0.1
-volume_count=24
+volume_count=29
 
 fetch_kubernetes() {
   use_conda helm "$helm_package" && use_conda kubelet "${kubernetes_packages[@]}" || return 1

@@ -64,7 +64,10 @@ check_loss_and_restore() {
   grep -qx "$backup" "$work/step.log" || wrong "--list doesn't show $backup"
   expect "keys that work after the restore" "gate calendar api" "$(working_keys)"
   check_restored_cluster
+  await "the backup's activity log is restored" has_restored_activity '[0-9]'
 }
+
+has_restored_activity() { [[ $(compose logs n1) =~ event=activity-restored\ rows=$1 ]]; } # pattern of the count
 
 check_restored_cluster() {
   local before
@@ -127,4 +130,28 @@ check_restore_after_break_in() {
   expect "folders with n1's replaced data" 3 "$(compose exec -T n1 ls -A /data | grep -c replaced-)"
   restore --delete-replaced
   expect "leftovers after --delete-replaced" 0 "$(compose exec -T n1 ls -A /data | grep -cE 'replaced-|restoring')"
+}
+
+has_gap() { [[ $(tool projection verify 2>&1) == *'audit_log: a gap'* ]]; }
+
+activity_rows() {
+  compose exec -T postgres bash -c "PGPASSWORD=\$(</run/secrets/postgres_password) psql -XqtA -h 127.0.0.1 -U dlsms \
+    -c \"SELECT count(*) FROM audit_log WHERE event = 'Reserved'\""
+}
+
+# Loses PostgreSQL. It runs after years have passed, when the nodes no longer have the oldest activity.
+check_lost_activity() {
+  local rows
+  await "PostgreSQL matches the cluster" tool projection verify
+  rows=$(activity_rows)
+  check_encrypted_backup
+  compose rm --stop --force postgres 2>/dev/null
+  docker volume rm dlsms_postgres-data >/dev/null
+  compose up -d 2>/dev/null
+  await "a gap in the activity log is reported" has_gap
+  (($(activity_rows) < rows)) || wrong "no reservation is missing from the activity log, so this tests nothing"
+  restore "$backup" --key backup-key.txt --activity-only || wrong "$(tail -20 "$work/step.log")"
+  await "the gap is filled" has_restored_activity '[1-9]'
+  await "PostgreSQL matches the cluster again" tool projection verify
+  expect "reservations in the restored activity log" "$rows" "$(activity_rows)"
 }
