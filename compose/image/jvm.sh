@@ -113,6 +113,10 @@ set_jvm_options() {
   if [[ -f $archive ]]; then
     jvm_options+=("-XX:AOTCache=$archive")
   fi
+  # Java can only tell whether standard input and output are a terminal, but progress goes to standard error.
+  if [[ -t 2 ]]; then
+    jvm_options+=(-Ddlsms.stderr.terminal=true)
+  fi
   convert_heap
   choose_collector "$collector"
   jvm_options+=(

@@ -104,7 +104,7 @@ final class ClusterOptions {
 
     private static LibraryClient open(ClientSettings settings) {
         try {
-            return new LibraryClient(settings);
+            return new LibraryClient(settings, ProgressLine.STANDARD_ERROR);
         } catch (IllegalArgumentException e) {
             throw new FatalCondition(ExitCode.USAGE, "--ca: " + e.getMessage());
         }

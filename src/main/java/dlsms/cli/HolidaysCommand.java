@@ -65,7 +65,7 @@ final class HolidaysCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ByteString calendar = TableFiles.read(file);
-        try (LibraryClient client = cluster.open()) {
+        try (LibraryClient client = cluster.openWithLongTimeout()) {
             var places = new PlaceLookup(client);
             places.check(output, branch, "");
             if (listOnly) {

@@ -132,13 +132,13 @@ final class HoursCommand {
         if (!reason.isEmpty()) {
             hours.setReason(reason);
         }
-        try (LibraryClient client = cluster.open()) {
+        try (LibraryClient client = cluster.openWithLongTimeout()) {
             var places = new PlaceLookup(client);
             places.check(output, hours.getBranch(), hours.getArea());
             if (replace) {
                 hours.setExpectedRevision(listHours(client).getRevision());
             }
-            print(output, places, client.call(OpeningHoursServiceGrpc.getSetOpeningHoursMethod(), hours.build()));
+            print(output, places, client.callLong(OpeningHoursServiceGrpc.getSetOpeningHoursMethod(), hours.build()));
             return ExitCode.OK.number();
         }
     }

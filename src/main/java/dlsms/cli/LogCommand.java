@@ -60,9 +60,9 @@ final class LogCommand {
             @Option(names = "--save", paramLabel = "FILE", description = "save the result to a new CSV or .xlsx file")
                     Path file) {
         ListAuditEntriesRequest.Builder request = filter.toRequest().setPageSize(pages.pageSize());
-        try (LibraryClient client = cluster.open()) {
+        try (LibraryClient client = cluster.openWithLongTimeout()) {
             List<AuditEntry> auditEntries = pages.read(
-                    token -> client.call(
+                    token -> client.callLong(
                             AuditServiceGrpc.getListAuditEntriesMethod(),
                             request.setPageToken(token).build()),
                     ListAuditEntriesResponse::getEntriesList,

@@ -4,6 +4,8 @@ import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FatalCondition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
@@ -31,13 +33,19 @@ final class PageReader {
      * @param nextToken extracts the next page token, which is empty on the last page
      */
     <A, E> List<E> read(Function<String, A> fetchPage, Function<A, List<E>> elements, Function<A, String> nextToken) {
-        List<E> results = new ArrayList<>();
-        String token = "";
-        do {
-            A page = fetchPage.apply(token);
-            results.addAll(elements.apply(page));
-            token = nextToken.apply(page);
-        } while (!token.isEmpty() && results.size() < limit);
-        return results.subList(0, Math.min(limit, results.size()));
+        var count = new AtomicInteger();
+        return ProgressLine.STANDARD_ERROR.run(
+                () -> {
+                    List<E> results = new ArrayList<>();
+                    String token = "";
+                    do {
+                        A page = fetchPage.apply(token);
+                        results.addAll(elements.apply(page));
+                        count.set(results.size());
+                        token = nextToken.apply(page);
+                    } while (!token.isEmpty() && results.size() < limit);
+                    return results.subList(0, Math.min(limit, results.size()));
+                },
+                () -> Optional.of("rows read: " + count));
     }
 }

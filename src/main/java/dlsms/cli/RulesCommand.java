@@ -93,11 +93,12 @@ final class RulesCommand {
         var request = TryBookingRulesRequest.newBuilder()
                 .addAllMoreBookingRules(ruleSets.subList(1, ruleSets.size()))
                 .setDayCount(days);
-        try (LibraryClient client = cluster.open()) {
+        try (LibraryClient client = cluster.openWithLongTimeout()) {
             var places = new PlaceLookup(client);
             ruleSets.forEach(each -> places.check(output, each.getBranch(), each.getArea()));
             request.setBookingRules(replace ? asReplacement(client, ruleSets.getFirst()) : ruleSets.getFirst());
-            BookingRulesTrial trial = client.call(BookingRulesServiceGrpc.getTryBookingRulesMethod(), request.build());
+            BookingRulesTrial trial =
+                    client.callLong(BookingRulesServiceGrpc.getTryBookingRulesMethod(), request.build());
             output.print(() -> formatTrial(trial) + formatConflicts(trial, places), () -> Json.of(trial));
             warnOfEmptyGroups(output, trial.getEmptyGroupsList());
             return ExitCode.OK.number();

@@ -78,11 +78,11 @@ final class SpecialDayCommand implements Callable<Integer> {
                     .addAllOpenTimes(
                             times.stream().map(SpecialDayCommand::parseOpenTime).toList()));
         }
-        try (LibraryClient client = cluster.open()) {
+        try (LibraryClient client = cluster.openWithLongTimeout()) {
             var places = new PlaceLookup(client);
             places.check(output, branch, request.getArea());
             request.getFurtherAreasList().forEach(area -> places.check(output, branch, area));
-            OpeningHours hours = client.call(OpeningHoursServiceGrpc.getSetSpecialDaysMethod(), request.build());
+            OpeningHours hours = client.callLong(OpeningHoursServiceGrpc.getSetSpecialDaysMethod(), request.build());
             HoursCommand.print(output, places, hours);
             return ExitCode.OK.number();
         }

@@ -8,7 +8,6 @@ import dlsms.client.LibraryClient;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FatalCondition;
-import dlsms.threads.Threads;
 import dlsms.wire.v1.ExportRequest;
 import dlsms.wire.v1.ImportProblem;
 import dlsms.wire.v1.ImportReport;
@@ -22,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,8 +48,6 @@ final class TableFiles {
      * up an interrupted import. Smaller imports usually finish too quickly to be interrupted.
      */
     private static final int QUICK_IMPORT_BYTES_MAX = 64 << 10;
-
-    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
     /** The largest file that a node accepts. */
     private static final int FILE_BYTES_MAX = 32 << 20;
@@ -184,28 +180,23 @@ final class TableFiles {
         if (!request.getValidateOnly() && request.getFile().size() > QUICK_IMPORT_BYTES_MAX) {
             output.printNote(name + ": sending the file");
         }
-        Thread progress = Threads.named("progress").start(() -> printProgress(client, id, name));
         try {
-            return client.callLong(method, request, id);
+            return ProgressLine.STANDARD_ERROR.run(
+                    () -> client.callLong(method, request, id), () -> describeStatus(client, id, name));
         } catch (ClusterError e) {
             if (!request.getValidateOnly()) {
                 output.printNote("For the state and the codes of this import, run: dlsms import-status " + id);
             }
             throw e;
-        } finally {
-            progress.interrupt();
         }
     }
 
-    private void printProgress(LibraryClient client, String id, String name) {
+    private static Optional<String> describeStatus(LibraryClient client, String id, String name) {
         try {
-            while (true) {
-                Thread.sleep(PROGRESS_INTERVAL);
-                ImportStatusCommand.find(client, id)
-                        .ifPresent(found -> output.printNote(name + ": " + ImportStatusCommand.formatStatus(found)));
-            }
-        } catch (InterruptedException | ClusterError ended) {
-            Thread.currentThread().interrupt(); // the import itself reports any error
+            return ImportStatusCommand.find(client, id)
+                    .map(found -> name + ": " + ImportStatusCommand.formatStatus(found));
+        } catch (ClusterError e) {
+            return Optional.empty(); // the import itself reports any error
         }
     }
 

@@ -79,11 +79,18 @@ public final class LibraryClient implements AutoCloseable {
 
     private final ClientSettings settings;
     private final Channels channels;
+    private final CallWrapper wrapper;
     private final AtomicInteger preferredNode = new AtomicInteger();
 
     /** @throws IllegalArgumentException if the CA certificate file is invalid */
     public LibraryClient(ClientSettings settings) {
+        this(settings, CallWrapper.NONE);
+    }
+
+    /** @param wrapper runs each call that is retried or may take long */
+    public LibraryClient(ClientSettings settings, CallWrapper wrapper) {
         this.settings = settings;
+        this.wrapper = wrapper;
         this.channels = new Channels(settings.nodes(), settings.authority());
     }
 
@@ -106,12 +113,13 @@ public final class LibraryClient implements AutoCloseable {
 
     /** Like {@link #callLong(MethodDescriptor, Object)}, with a request id by which an import can be looked up. */
     public <Q, A> A callLong(MethodDescriptor<Q, A> method, Q request, String requestId) {
-        return call(method, request, answer -> Optional.empty(), 0, requestId);
+        return wrapper.run(() -> call(method, request, answer -> Optional.empty(), 0, requestId));
     }
 
     /** @param refusal returns the error that a response reports in its body, or empty if the call succeeded */
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Optional<ClusterError>> refusal) {
-        return call(method, request, refusal, SHORT_ATTEMPTS, UUID.randomUUID().toString());
+        return wrapper.run(() ->
+                call(method, request, refusal, SHORT_ATTEMPTS, UUID.randomUUID().toString()));
     }
 
     /**
@@ -203,8 +211,8 @@ public final class LibraryClient implements AutoCloseable {
 
     /** Like {@link #callAt}, for a method that may take up to an hour. */
     public <Q, A> A callLongAt(NodeAddress node, MethodDescriptor<Q, A> method, Q request) {
-        return channels.call(
-                node, method, request, new Channels.Caller(settings.token().get(), Optional.empty(), LONG_TIMEOUT));
+        var caller = new Channels.Caller(settings.token().get(), Optional.empty(), LONG_TIMEOUT);
+        return wrapper.run(() -> channels.call(node, method, request, caller));
     }
 
     // Returns the timeout for an attempt. The first timeouts are short, in case a node hangs. Later timeouts grow, in
@@ -342,7 +350,10 @@ public final class LibraryClient implements AutoCloseable {
     private <Q, A> void download(NodeAddress node, MethodDescriptor<Q, A> method, Q request, Consumer<A> pieces) {
         try {
             var caller = new Channels.Caller(settings.token().get(), Optional.empty(), LONG_TIMEOUT);
-            channels.stream(node, method, request, caller).forEachRemaining(pieces);
+            wrapper.run(() -> {
+                channels.stream(node, method, request, caller).forEachRemaining(pieces);
+                return null;
+            });
         } catch (StatusRuntimeException e) {
             throw ClusterError.of(e);
         }

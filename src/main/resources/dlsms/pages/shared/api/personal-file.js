@@ -2,15 +2,12 @@
 
 import { saveFile } from '../base/save-file.js';
 import { isoDate, parseTime } from '../base/times.js';
-import { ask } from './api.js';
+import { askLong } from './long-read.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['PersonalData']} PersonalData */
 
-/** The request timeout. It is long because the server searches the entire history. */
-const millisMax = 60_000;
-
 /** @param {number | 'me'} user @returns {Promise<PersonalData>} */
-export const fetchPersonalData = (user) => ask(`/v1/users/${user}/personalData`, { millisMax });
+export const fetchPersonalData = (user) => askLong(`/v1/users/${user}/personalData`);
 
 /** @param {PersonalData} data */
 export function savePersonalData(data) {

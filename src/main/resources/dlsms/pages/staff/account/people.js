@@ -11,6 +11,7 @@ import { toImportRequest } from '../common/csv.js';
 import { dismissDialog, loadOptional, may, show, showDialog, worksEverywhere } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { loadPageData, withPageData, loading, updatePageData } from '../common/view-state.js';
+import { exportLink } from '../imports/export.js';
 import { importTable } from '../imports/tables.js';
 import { groupsField, openPerson } from './person.js';
 import { allRoles, staffRoleName, roleFields } from './roles.js';
@@ -73,7 +74,7 @@ export const peoplePage = {
         may('administer')
           ? html`
         <button @click=${() => importTable('users', onImported)}>${say('staff.import')}</button>
-        <a class="button" href="/v1/users:export?format=XLSX" download>${say('staff.export')}</a>
+        ${exportLink('users')}
         <a class="button" href="#accounts">${say('ends.title')}</a>
         <button class="main" @click=${() => openAddUserDialog()}>${say('staff.add-person')}</button>`
           : nothing

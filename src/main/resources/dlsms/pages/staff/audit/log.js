@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
+import { askLong } from '../../shared/api/long-read.js';
 import {
   formatClock,
   isoDate,
@@ -14,6 +15,7 @@ import {
 } from '../../shared/base/times.js';
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
 import { labelCharsMax } from '../../shared/domain/availability.js';
+import { reportRows } from '../../shared/ui/progress.js';
 import { field, submittedValues, findPeople, saveTable } from '../common/components.js';
 import { areaName, attempt, desk, may, branchPath, seatName, branchSeats, anyPlaceName } from '../common/desk.js';
 import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
@@ -113,7 +115,7 @@ const isSameMove = (one, other) =>
  * @returns {Promise<{lines: Line[], next: string, keptSince: string}>}
  */
 async function readPage(search, { size, token, previous }) {
-  const page = await ask(`/v1/auditEntries?${search}&page_size=${size}&page_token=${token}`, { millisMax: 60_000 });
+  const page = await askLong(`/v1/auditEntries?${search}&page_size=${size}&page_token=${token}`);
   /** @type {Entry[]} */
   const entries = page.entries;
   await loadAreas(entries);
@@ -326,6 +328,7 @@ async function download() {
   const rows = [header, ...lines.map(exportRow)];
   let page = { lines, next: state.next, keptSince: state.keptSince };
   while (page.next) {
+    reportRows(rows.length - 1);
     const previous = page.lines[page.lines.length - 1];
     page = await readPage(search, { size: downloadPageSize, token: page.next, previous });
     rows.push(...page.lines.map(exportRow));

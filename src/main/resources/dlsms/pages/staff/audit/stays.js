@@ -1,7 +1,7 @@
 /** Shows who sat at a seat at a given time, and who sat there before and after. Staff use it for lost property. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { ask } from '../../shared/api/api.js';
+import { askLong } from '../../shared/api/long-read.js';
 import {
   formatClock,
   formatDayAndTime,
@@ -66,7 +66,7 @@ export function openSeatHistory(seat) {
           start_time: toInstant(daysAfter(requestedDay, -1), '00:00').toISOString(),
           end_time: toInstant(daysAfter(requestedDay, 2), '00:00').toISOString(),
         });
-        const answer = await ask(`/v1/seats/${seat.id}/stays?${period}`, { millisMax: 60_000 });
+        const answer = await askLong(`/v1/seats/${seat.id}/stays?${period}`);
         loadedDay = selection.day === requestedDay ? { day: requestedDay, ...answer } : loadedDay;
       })
     );

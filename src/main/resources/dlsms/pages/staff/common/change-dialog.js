@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { reactionMillis } from '../../shared/base/taps.js';
+import { withProgress } from '../../shared/ui/progress.js';
 import { actionWithEffect, affectedCount, effectsText, effectsView } from './change-preview.js';
 import { form, formValues } from './components.js';
 import { desk, loadOptional, show, showDialog } from './desk.js';
@@ -95,7 +96,8 @@ class ChangeDialog {
       if (element && this.isOpen && !desk.isBusy) {
         const request = element.matches(':valid') ? this.requestFor(formValues(element)) : undefined;
         if (keyOf(request) !== this.inputKey) {
-          loadOptional(() => this.loadPreview(request).finally(show));
+          const load = () => this.loadPreview(request).finally(show);
+          loadOptional(() => withProgress(load, () => this.isOpen));
         }
       }
     }, debounceMillis);

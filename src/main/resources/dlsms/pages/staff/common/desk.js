@@ -3,12 +3,14 @@
 import { ask, Problem } from '../../shared/api/api.js';
 import { loadOwnFeatures } from '../../shared/domain/features.js';
 import { LiveSeats } from '../../shared/api/live.js';
+import { askLong } from '../../shared/api/long-read.js';
 import { markSignedIn } from '../../shared/api/session.js';
 import { useZone, currentZone, useWeekStart } from '../../shared/base/times.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
 import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { closeDialog } from '../../shared/ui/dialog.js';
 import { rememberLanguage } from '../../shared/ui/library.js';
+import { reportRows, withProgress } from '../../shared/ui/progress.js';
 import * as feedback from './feedback.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
@@ -28,7 +30,7 @@ import * as feedback from './feedback.js';
 
 const lastBranchKey = 'dlsms.branch';
 
-/** The busy indicator appears only if an action takes longer than this. */
+/** A dialog's button shows a spinner only if its action takes longer than this. */
 const busyDelayMillis = 200;
 
 const confirmationMillis = 8_000;
@@ -101,15 +103,19 @@ export const show = () => renderPage();
  * Loads all pages of a list.
  * @param {string} path must contain a question mark
  * @param {string} name the name of the list in the response
+ * @param {{isDownload?: boolean}} [options] a download waits longer for each page, and shows how many rows it has
  * @returns {Promise<any[]>}
  */
-export async function loadAllPages(path, name) {
+export async function loadAllPages(path, name, { isDownload = false } = {}) {
   const items = [];
   let token = '';
   do {
-    const answer = await ask(path + (token && `&page_token=${encodeURIComponent(token)}`));
+    const answer = await (isDownload ? askLong : ask)(path + (token && `&page_token=${encodeURIComponent(token)}`));
     items.push(...answer[name]);
     token = answer.next_page_token;
+    if (isDownload) {
+      reportRows(items.length);
+    }
   } while (token);
   return items;
 }
@@ -213,7 +219,7 @@ export async function attempt(work, confirmation = '', pressed = document.active
   }
   const busyTimer = setTimeout(() => document.body.classList.add('slow'), busyDelayMillis);
   try {
-    await work();
+    await withProgress(work);
     feedback.confirmByDefault(confirmation);
   } catch (error) {
     showRefusal(error);

@@ -4,6 +4,7 @@
  */
 
 import { nothing } from '../../lib/lit-html.js';
+import { withProgress } from '../../shared/ui/progress.js';
 import { whenLoaded, loading, Read } from '../../shared/ui/view-state.js';
 import { desk, loadOptional, refreshInBackground, show } from './desk.js';
 import * as feedback from './feedback.js';
@@ -26,7 +27,8 @@ const currentRead = () =>
 
 /** @param {() => Promise<void>} request */
 function run(request) {
-  const completion = loadOptional(request);
+  const read = currentRead();
+  const completion = loadOptional(() => withProgress(request, () => read === currentRead()));
   show();
   return completion;
 }

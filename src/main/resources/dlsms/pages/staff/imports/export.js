@@ -1,12 +1,37 @@
-/** The dialog for exporting reservations. It offers a period, because a long history doesn't fit into one file. */
+/** Downloads the files that the server makes. The page fetches them itself, so that it can show progress and errors. */
 
-import { html } from '../../lib/lit-html.js';
+import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { say } from '../../shared/base/words.js';
 import { field, form } from '../common/components.js';
-import { dismissDialog, showDialog } from '../common/desk.js';
+import { attempt, dismissDialog, showDialog } from '../common/desk.js';
 
+/** @param {string} path @param {string} name */
+async function download(path, name) {
+  const noResponse = () => Promise.reject(new Problem(0, {}));
+  const response = await fetch(path).catch(noResponse);
+  if (!response.ok) {
+    throw new Problem(response.status, await response.json().catch(noResponse));
+  }
+  saveFile(name, await response.blob().catch(noResponse));
+}
+
+/** @param {string} label @param {string} path @param {string} name @param {string} [descriptionId] */
+export function downloadLink(label, path, name, descriptionId) {
+  const onClick = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    attempt(() => download(path, name), '', event.currentTarget);
+  };
+  return html`<a class="button" href=${path} download=${name} aria-describedby=${descriptionId ?? nothing}
+    @click=${onClick}>${label}</a>`;
+}
+
+/** @param {string} kind the API's name for the table, such as `seats` @param {string} [descriptionId] */
+export const exportLink = (kind, descriptionId) =>
+  downloadLink(say('staff.export'), `/v1/${kind}:export?format=XLSX`, `${kind}.xlsx`, descriptionId);
+
+/** Asks for a period first, because a long history doesn't fit into one file. */
 export const exportReservations = () =>
   showDialog(() =>
     form(
@@ -15,23 +40,16 @@ export const exportReservations = () =>
   <p>${say('transfer.export-how')}</p>
   <div class="pair">${field(say('staff.first-day'), 'first_day', '', { type: 'date' })}
     ${field(say('staff.last-day'), 'last_day', '', { type: 'date' })}</div>`,
-      { text: say('staff.export'), send: download },
+      { text: say('staff.export'), send: downloadReservations },
     ),
   );
 
 /** @param {Record<string, string>} period */
-async function download(period) {
-  const { first_day: first, last_day: last } = period;
-  const noResponse = () => Promise.reject(new Problem(0, {}));
+async function downloadReservations(period) {
   const query = new URLSearchParams({ format: 'XLSX', ...period });
-  const response = await fetch(`/v1/reservations:export?${query}`).catch(noResponse);
-  if (!response.ok) {
-    const refusal = await response.json().catch(noResponse);
-    throw new Problem(
-      response.status,
-      refusal.details?.field === 'period' ? { detail: say('transfer.export-too-large') } : refusal,
-    );
-  }
-  saveFile(`${['reservations', first, last].filter(Boolean).join('-')}.xlsx`, await response.blob().catch(noResponse));
+  const name = ['reservations', period.first_day, period.last_day].filter(Boolean).join('-');
+  await download(`/v1/reservations:export?${query}`, `${name}.xlsx`).catch((error) => {
+    throw error.field === 'period' ? new Problem(error.status, { detail: say('transfer.export-too-large') }) : error;
+  });
   dismissDialog();
 }

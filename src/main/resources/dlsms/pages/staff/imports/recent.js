@@ -4,7 +4,7 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../shared/api/api.js';
+import { askLong, longRead } from '../../shared/api/long-read.js';
 import { sayCount, locale, say } from '../../shared/base/words.js';
 import { attempt, desk, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
@@ -24,9 +24,6 @@ import { isRunning, awaitNextPoll, progressBar, fetchProgress } from './upload.j
  */
 
 const storedImportsMax = 3;
-
-/** The timeout for fetching an import's sign-in codes. The server has to recompute them, for up to 100,000 accounts. */
-const codesTimeoutMillis = 12_000;
 
 /** @param {string} kind */
 const storageKey = (kind) => `dlsms.imports.${desk.user?.id}.${kind}`;
@@ -69,12 +66,11 @@ export const importSummary = ({ added = 0, changed = 0, unchanged = 0, skipped_c
  */
 function askForCodes(id) {
   const path = `/v1/imports/${id}/codes`;
-  const options = { millisMax: codesTimeoutMillis };
-  return ask(path, options).catch(async (error) => {
+  return askLong(path).catch(async (error) => {
     if (error.reason !== 'SIGN_IN_AGAIN') {
       throw error;
     }
-    return (await import('../../shared/ui/credentials.js')).retryWithCredentials(error, path, options);
+    return (await import('../../shared/ui/credentials.js')).retryWithCredentials(error, path, longRead);
   });
 }
 

@@ -21,7 +21,7 @@ import {
   skippedList,
 } from './preview.js';
 import { mappingOfSkippedRows, recentImports, recordImportEnd, recordImportStart, importSummary } from './recent.js';
-import { progressBar, readTable, upload } from './upload.js';
+import { readTable, upload } from './upload.js';
 
 /** @typedef {import('../common/desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours' | 'bookingRules' | 'loans' | 'reservations'} Kind */
@@ -177,7 +177,7 @@ export function importTable(kind, onImported) {
       <input type="file" id="table" accept=".xlsx,.csv,.txt" ?required=${!file} @click=${clearChoice}
         @change=${onFileChosen}></label>
     ${encoding.render(onEncodingChosen)}
-    ${file ? progressBar() : renderRecentImports()}
+    ${file ? nothing : renderRecentImports()}
     ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
     ${report ? [importOverview(report), skipControls(report), changeList(kind, report)] : nothing}
     ${report?.conflict_count ? conflictList(kind, report) : nothing}

@@ -4,7 +4,7 @@ import { html } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { codesView, hasCodes, showCodes } from '../common/codes.js';
 import { desk, show } from '../common/desk.js';
-import { exportReservations } from './export.js';
+import { exportLink, exportReservations } from './export.js';
 import { lastFinishedImport, importSummary } from './recent.js';
 import { importTable } from './tables.js';
 
@@ -69,6 +69,4 @@ function item(step, at) {
 const exportButton = (kind) =>
   kind === 'reservations'
     ? html`<button aria-describedby="transfer-${kind}" @click=${exportReservations}>${say('staff.export')}</button>`
-    : html`<a class="button" aria-describedby="transfer-${kind}" href="/v1/${kind}:export?format=XLSX" download>${say(
-        'staff.export',
-      )}</a>`;
+    : exportLink(kind, `transfer-${kind}`);

@@ -4,8 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, newIdempotencyKey, Problem } from '../../shared/api/api.js';
 import { trackWrite } from '../../shared/base/taps.js';
 import { locale, say } from '../../shared/base/words.js';
+import { reportStep } from '../../shared/ui/progress.js';
 import { toBase64 } from '../common/components.js';
-import { desk, show } from '../common/desk.js';
+import { desk } from '../common/desk.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Import']} Progress */
 
@@ -39,9 +40,6 @@ export const fetchProgress = (id) =>
 /** @param {Progress | undefined} progress */
 export const isRunning = (progress) => Boolean(progress && progress.step !== 'DONE' && progress.step !== 'FAILED');
 
-/** @type {Progress | undefined} the progress of the current upload, once it has taken a while */
-let currentProgress;
-
 /**
  * Sends a request with a spreadsheet from a dialog, without a timeout. Closing the dialog abandons the request: a
  * preview then stops, and an import continues on the server.
@@ -57,18 +55,17 @@ export async function upload(path, body, id = newIdempotencyKey()) {
     return await trackWrite(() => sendWithRetries(path, JSON.stringify(body), id, controller.signal));
   } finally {
     controller.abort();
-    currentProgress = undefined;
   }
 }
 
 /** @param {string} id @param {AbortController} controller */
 async function pollProgress(id, controller) {
   const { dialog } = desk;
+  reportStep(progressBar({}));
   for (await awaitNextPoll(); !controller.signal.aborted && desk.dialog === dialog; await awaitNextPoll()) {
     const progress = await fetchProgress(id);
-    if (!controller.signal.aborted) {
-      currentProgress = progress ?? currentProgress ?? /** @type {Progress} */ ({});
-      show();
+    if (progress && !controller.signal.aborted) {
+      reportStep(progressBar(progress));
     }
   }
   controller.abort();
@@ -122,11 +119,8 @@ const stepTextKeys = {
   DONE: 'staff.import-writing',
 };
 
-/** @param {Progress} [progress] by default that of the current upload */
-export function progressBar(progress = currentProgress) {
-  if (!progress) {
-    return nothing;
-  }
+/** @param {Partial<Progress> | undefined} progress */
+export function progressBar(progress = {}) {
   const { step = '', rows_done: rowsDone = 0, rows_total: total = 0 } = progress;
   const textValues = { done: rowsDone.toLocaleString(locale), total: total.toLocaleString(locale), count: total };
   return html`

@@ -62,7 +62,7 @@ const row = (loan) => html`<tr data-holder=${loan.student_id}>
 const saveList = () =>
   attempt(async () => {
     /** @type {Loan[]} */
-    const matchingLoans = await loadAllPages(`${list.address}&page_size=2000`, 'loans');
+    const matchingLoans = await loadAllPages(`${list.address}&page_size=2000`, 'loans', { isDownload: true });
     /** @type {import('../../shared/base/words.js').Text[]} */
     const titles = [
       'staff.name',

@@ -2,12 +2,15 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
+import { askLong } from '../../shared/api/long-read.js';
 import { daysIntoWeek, formatTimesOfDay, isoDate, libraryNow } from '../../shared/base/times.js';
 import { byName, language, sayCount, say } from '../../shared/base/words.js';
+import { withProgress } from '../../shared/ui/progress.js';
 import { tabs, inputValue } from '../common/components.js';
 import { areaName, branchName, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { weekdayName } from '../common/weekdays.js';
+import { downloadLink } from '../imports/export.js';
 import { proofMethods } from '../reservations/reservation.js';
 import { occupancySection, groupsSection, noShowsSection, peakTimesSection, areasSection } from './report-answers.js';
 import { whatIfSection, resetWhatIf } from './report-changes.js';
@@ -44,9 +47,6 @@ const daysMax = 366;
 /** The earliest accepted date. Browsers report years such as 0002 and 0020 while the user types 2026. */
 const earliestDay = '2000-01-01';
 
-/** The request timeout. It is long because a full-year report for a large branch is slow. */
-const timeoutMillis = 60_000;
-
 const state = { first: '', last: '', received: /** @type {Received} */ ({}) };
 
 const query = (first = state.first, last = state.last) => `first_day=${first}&last_day=${last}`;
@@ -55,7 +55,7 @@ const isValidPeriod = () =>
   state.first >= earliestDay && state.first <= state.last && dayCount(state.first, state.last) <= daysMax;
 
 /** @param {string} branch @param {string} days @returns {Promise<Report>} */
-const fetchReport = (branch, days) => ask(`${branchPath(branch)}/report?${days}`, { millisMax: timeoutMillis });
+const fetchReport = (branch, days) => askLong(`${branchPath(branch)}/report?${days}`);
 
 /** @param {{first?: string, last?: string}} days */
 function selectPeriod(days) {
@@ -73,8 +73,16 @@ async function readPeriod(responses) {
   const [report, library] = await Promise.all([fetchReport(desk.branch, query()), ask('/v1/library')]);
   report.areas.sort((one, other) => byName(areaName(one.area), areaName(other.area)));
   Object.assign(responses, { report, library });
-  refreshInBackground(() => readComparisons(responses, report));
+  refreshInBackground(() =>
+    withProgress(
+      () => readComparisons(responses, report),
+      () => isCurrent(responses),
+    ),
+  );
 }
+
+/** @param {Received} responses */
+const isCurrent = (responses) => responses === state.received && desk.page === reportsPage;
 
 /**
  * Loads the other reports sequentially, because each scans the history. Stops if the period or the page has changed.
@@ -84,15 +92,14 @@ async function readPeriod(responses) {
 async function readComparisons(responses, report) {
   const { branch } = desk;
   const { first, last } = state;
-  const isStillCurrent = () => responses === state.received && desk.page === reportsPage;
-  if (!isStillCurrent() || !hasHistory(report)) {
+  if (!isCurrent(responses) || !hasHistory(report)) {
     return;
   }
   responses.before = await fetchReport(branch, query(addDays(first, -dayCount(first, last)), addDays(first, -1)));
   show();
   const branches = [];
   for (const { id, name } of desk.branches) {
-    if (!isStillCurrent()) {
+    if (!isCurrent(responses)) {
       return;
     }
     branches.push({ name: name || id, ...totals(id === branch ? report : await fetchReport(id, query(first, last))) });
@@ -206,12 +213,12 @@ const figures = (report) => html`
 
 /** @param {'HOURS' | 'AREAS' | 'MONTHS' | 'LOANS' | 'ROUNDS' | 'UNMET_AREAS' | 'UNMET_HOURS'} table */
 const downloadLinks = (table) =>
-  ['CSV', 'XLSX'].map(
-    (format) => html`
-  <a class="button"
-    href="${branchPath(desk.branch)}/report:export?${query()}&format=${format}&table=${table}&language=${language}"
-    download="${branchName()} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}"
-    >${say(`staff.report-${table}`, { format })}</a>`,
+  ['CSV', 'XLSX'].map((format) =>
+    downloadLink(
+      say(`staff.report-${table}`, { format }),
+      `${branchPath(desk.branch)}/report:export?${query()}&format=${format}&table=${table}&language=${language}`,
+      `${branchName()} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}`,
+    ),
   );
 
 /** @param {'first' | 'last'} name @param {string} label */

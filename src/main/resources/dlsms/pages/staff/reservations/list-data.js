@@ -1,8 +1,10 @@
 /** Loads the rows of the list of reservations, and keeps track of those that staff have ticked. */
 
 import { ask, Problem } from '../../shared/api/api.js';
+import { askLong } from '../../shared/api/long-read.js';
 import { toInstant } from '../../shared/base/times.js';
 import { daysAfter } from '../../shared/domain/slots.js';
+import { reportRows } from '../../shared/ui/progress.js';
 import { Read } from '../../shared/ui/view-state.js';
 import { branchPath, desk, fetchAllHours, loadOptional, zoneOf } from '../common/desk.js';
 import { allLibraries, filter } from './list-filter.js';
@@ -46,7 +48,7 @@ class List {
   /** @param {number} size @returns {Promise<Rows>} */
   async load(size, token = '') {
     const [page, hours] = await Promise.all([
-      ask(`${this.path}&page_size=${size}&page_token=${token}`),
+      (size > rowsPerStep ? askLong : ask)(`${this.path}&page_size=${size}&page_token=${token}`),
       this.path.startsWith(branchPath('-')) ? fetchAllHours() : undefined,
     ]);
     /** @type {Row[]} */
@@ -109,14 +111,15 @@ class List {
    * @param {(rows: Rows) => string[][]} toCells
    */
   async allCells(toCells) {
-    const pages = [];
+    const cells = [];
     let token = '';
     do {
       const rows = await this.load(shownMax, token);
-      pages.push(toCells(rows));
+      cells.push(...toCells(rows));
+      reportRows(cells.length, rows.count);
       token = rows.nextToken;
     } while (token);
-    return pages.flat();
+    return cells;
   }
 }
 

@@ -22,6 +22,7 @@ import {
 } from '../common/desk.js';
 import { reportLabel } from '../common/seat-report.js';
 import { withSeats } from '../common/view-state.js';
+import { exportLink } from '../imports/export.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { areaSummary, areaThumbnail, featureIcons } from './area-summary.js';
@@ -110,7 +111,7 @@ export const seatsPage = {
         ${
           desk.branch
             ? html`
-          <a class="button" href="/v1/seats:export?format=XLSX" download>${say('staff.export')}</a>
+          ${exportLink('seats')}
           <a class="button" href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}">
             ${say('staff.desk-codes')}</a>`
             : nothing

@@ -23,6 +23,7 @@ import { guardedSave } from '../common/guarded-save.js';
 import { browserZone } from '../common/time-zone.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { weekdayName } from '../common/weekdays.js';
+import { exportLink } from '../imports/export.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { closeAreas } from './close-areas.js';
@@ -91,7 +92,7 @@ export const hoursPage = {
       <button @click=${() => closeAreas(state.area, refresh)}>${say('closing.title')}</button>
       <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
       <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
-      <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
+      ${exportLink('openingHours')}</div>
     ${notificationCounts()}
     ${withPageData(
       () => html`

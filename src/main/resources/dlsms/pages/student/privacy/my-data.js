@@ -7,6 +7,7 @@ import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayL
 import { languageName, loadTexts, locale, say } from '../../shared/base/words.js';
 import { formatGroups } from '../../shared/domain/groups.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
+import { withProgress } from '../../shared/ui/progress.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { attempt } from '../actions/attempt.js';
 import { loadAreaNames } from '../state/load.js';
@@ -29,7 +30,10 @@ let dataText;
 const rowsShownMax = 20;
 
 const readData = createReader(async () => {
-  const data = await fetchPersonalData('me');
+  const data = await withProgress(
+    () => fetchPersonalData('me'),
+    () => Boolean(document.querySelector('.stored')),
+  );
   dataText = await loadTexts('data');
   [...(data.reservations ?? []), ...(data.invitations ?? [])].forEach(rememberSeatName);
   return data;
