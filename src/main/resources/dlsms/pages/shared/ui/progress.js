@@ -1,4 +1,4 @@
-/** The notice that slow work is under way. It floats above the page or the dialog, and read out once. */
+/** The notice that slow work is under way. It floats above the page or the dialog, and is read out once. */
 
 import { html, nothing, render } from '../../lib/lit-html.js';
 import { locale, say, sayCount } from '../base/words.js';
@@ -35,7 +35,7 @@ export async function withProgress(work, isShown = () => true) {
   } finally {
     clearInterval(timer);
     tasks.delete(task);
-    step = undefined;
+    step = tasks.size > 0 ? step : undefined;
     update();
   }
 }

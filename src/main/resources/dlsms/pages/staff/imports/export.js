@@ -4,8 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { say } from '../../shared/base/words.js';
+import { withProgress } from '../../shared/ui/progress.js';
 import { field, form } from '../common/components.js';
-import { attempt, dismissDialog, showDialog } from '../common/desk.js';
+import { dismissDialog, show, showDialog, showRefusal } from '../common/desk.js';
 
 /** @param {string} path @param {string} name */
 async function download(path, name) {
@@ -21,7 +22,10 @@ async function download(path, name) {
 export function downloadLink(label, path, name, descriptionId) {
   const onClick = (/** @type {Event} */ event) => {
     event.preventDefault();
-    attempt(() => download(path, name), '', event.currentTarget);
+    // Other actions at the desk must not wait for a download.
+    withProgress(() => download(path, name))
+      .catch(showRefusal)
+      .finally(show);
   };
   return html`<a class="button" href=${path} download=${name} aria-describedby=${descriptionId ?? nothing}
     @click=${onClick}>${label}</a>`;
