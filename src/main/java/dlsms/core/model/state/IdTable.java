@@ -1,60 +1,145 @@
 package dlsms.core.model.state;
 
+import java.util.AbstractCollection;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
- * A table of values numbered consecutively from 1, with constant-time lookup. Not thread-safe.
+ * Values with mostly consecutive numbers, in the order of their numbers. A removal or a restored backup can leave gaps.
+ * Not thread-safe, but a {@link #snapshot} never changes, so any thread may read it.
  *
- * <p>A removal or a restored backup can leave a gap. Values after the first gap are found by a tree search.
+ * <p>The values are stored in pages, which a change copies. So a snapshot only copies the list of pages.
  */
-final class IdTable<T> {
+public final class IdTable<T> extends AbstractCollection<T> {
 
-    private final TreeMap<Integer, T> byNumber = new TreeMap<>();
-    private List<T> densePrefix = new ArrayList<>();
+    private static final int PAGE_SIZE = 64;
+
+    private int[] pageNumbers = {}; // ascending
+    private Object[][] pages = {}; // an element of a page is null if its number has no value
+    private int pageCount;
+    private int size;
+    private Optional<IdTable<T>> snapshot = Optional.empty();
+
+    IdTable() {}
+
+    /** Returns the table as it is now. */
+    IdTable<T> snapshot() {
+        if (snapshot.isEmpty()) {
+            var copy = new IdTable<T>();
+            copy.pageNumbers = Arrays.copyOf(pageNumbers, pageCount);
+            copy.pages = Arrays.copyOf(pages, pageCount);
+            copy.pageCount = pageCount;
+            copy.size = size;
+            snapshot = Optional.of(copy);
+        }
+        return snapshot.get();
+    }
 
     /** Adds the value, or replaces the value with the same number. */
     void put(int number, T value) {
-        byNumber.put(number, value);
-        if (isInDensePrefix(number)) {
-            densePrefix.set(number - 1, value);
-        } else if (number == densePrefix.size() + 1) {
-            densePrefix.add(value);
+        int at = findPage(number);
+        if (at < 0) {
+            at = -at - 1;
+            insertPage(at, Math.floorDiv(number, PAGE_SIZE));
         }
+        set(at, number, value);
     }
 
     void remove(int number) {
-        byNumber.remove(number);
-        if (isInDensePrefix(number)) {
-            densePrefix = new ArrayList<>(densePrefix.subList(0, number - 1));
+        int at = findPage(number);
+        if (at >= 0) {
+            set(at, number, null);
         }
+    }
+
+    private void set(int at, int number, T value) {
+        Object[] page = pages[at].clone();
+        int index = Math.floorMod(number, PAGE_SIZE);
+        size += (value == null ? 0 : 1) - (page[index] == null ? 0 : 1);
+        page[index] = value;
+        pages[at] = page;
+        snapshot = Optional.empty();
+    }
+
+    private void insertPage(int at, int pageNumber) {
+        if (pageCount == pages.length) {
+            pageNumbers = Arrays.copyOf(pageNumbers, 2 * pageCount + 1);
+            pages = Arrays.copyOf(pages, 2 * pageCount + 1);
+        }
+        for (int to = pageCount++; to > at; to--) {
+            pageNumbers[to] = pageNumbers[to - 1];
+            pages[to] = pages[to - 1];
+        }
+        pageNumbers[at] = pageNumber;
+        pages[at] = new Object[PAGE_SIZE];
+    }
+
+    /** Returns the position of the number's page, like {@link Arrays#binarySearch}. */
+    private int findPage(int number) {
+        int pageNumber = Math.floorDiv(number, PAGE_SIZE);
+        return pageNumber >= 0 && pageNumber < pageCount && pageNumbers[pageNumber] == pageNumber
+                ? pageNumber
+                : Arrays.binarySearch(pageNumbers, 0, pageCount, pageNumber);
+    }
+
+    public Optional<T> get(int number) {
+        int at = findPage(number);
+        return at < 0 ? Optional.empty() : Optional.ofNullable(valueAt(at, Math.floorMod(number, PAGE_SIZE)));
+    }
+
+    @SuppressWarnings("unchecked") // only put() stores values
+    private T valueAt(int page, int index) {
+        return (T) pages[page][index];
     }
 
     /** Returns at most {@code max} values whose numbers are greater than {@code number}, in order. */
     List<T> valuesAfter(int number, int max) {
+        int at = findPage(number);
         var values = new ArrayList<T>();
-        for (var each = byNumber.tailMap(number, false).values().iterator(); each.hasNext() && values.size() < max; ) {
-            values.add(each.next());
+        var cursor = new Cursor(at < 0 ? (-at - 1) * PAGE_SIZE : at * PAGE_SIZE + Math.floorMod(number, PAGE_SIZE) + 1);
+        while (values.size() < max && cursor.hasNext()) {
+            values.add(cursor.next());
         }
         return values;
     }
 
-    Optional<T> get(int number) {
-        return isInDensePrefix(number)
-                ? Optional.of(densePrefix.get(number - 1))
-                : Optional.ofNullable(byNumber.get(number));
+    @Override
+    public Iterator<T> iterator() {
+        return new Cursor(0);
     }
 
-    /** Returns all values, ordered by number. */
-    Collection<T> all() {
-        return Collections.unmodifiableCollection(byNumber.values());
+    @Override
+    public int size() {
+        return size;
     }
 
-    private boolean isInDensePrefix(int number) {
-        return number >= 1 && number <= densePrefix.size();
+    private final class Cursor implements Iterator<T> {
+        private int position;
+
+        Cursor(int position) {
+            this.position = position;
+        }
+
+        @Override
+        public boolean hasNext() {
+            while (position < pageCount * PAGE_SIZE && valueAt(position / PAGE_SIZE, position % PAGE_SIZE) == null) {
+                position += 1;
+            }
+            return position < pageCount * PAGE_SIZE;
+        }
+
+        @Override
+        public T next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException();
+            }
+            T value = valueAt(position / PAGE_SIZE, position % PAGE_SIZE);
+            position += 1;
+            return value;
+        }
     }
 }

@@ -54,6 +54,10 @@ public final class PartyIndex {
                 .toList();
     }
 
+    public boolean isInvited(UserId guest) {
+        return !byGuest.values(guest.value(), guest.value(), 1).isEmpty();
+    }
+
     /** Returns the reservations that the user has confirmed as a guest, ordered by id. */
     public Stream<Reservation> confirmedBy(UserId guest) {
         return invitationsOf(guest).stream().filter(each -> each.party().isConfirmedBy(guest));
@@ -71,7 +75,8 @@ public final class PartyIndex {
                         each.party().findGuest(guest).filter(Guest::hasDeclined).isPresent());
     }
 
-    private Stream<Reservation> completedMeetingsOf(UserId guest) {
+    /** Returns the completed reservations in memory to which the user was invited, ordered by id. */
+    public Stream<Reservation> completedMeetingsOf(UserId guest) {
         return completedByGuest.values(guest.value(), guest.value(), Integer.MAX_VALUE).stream()
                 .map(LiveReservation::toReservation);
     }

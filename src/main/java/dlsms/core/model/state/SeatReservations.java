@@ -160,12 +160,16 @@ final class SeatReservations {
     /** Returns at most {@code max} reservations that overlap the interval and pass the filter, ordered by start. */
     List<Reservation> overlapping(long start, long end, int max, Predicate<LiveReservation> filter) {
         var found = new ArrayList<Reservation>();
-        Optional<LiveReservation> next = firstEndingAfter(start);
-        while (next.isPresent() && next.get().start < end && found.size() < max) {
-            if (filter.test(next.get())) {
-                found.add(next.get().toReservation());
+        for (int run = runIndexOf(start); run < runs.length && runStartMicros[run] < end; run++) {
+            LiveReservation[] lives = runs[run].reservations();
+            for (int at = Math.max(0, runs[run].floor(start)); at < lives.length && lives[at].start < end; at++) {
+                if (found.size() == max) {
+                    return found;
+                }
+                if (lives[at].end > start && filter.test(lives[at])) {
+                    found.add(lives[at].toReservation());
+                }
             }
-            next = higher(next.get().start);
         }
         return found;
     }

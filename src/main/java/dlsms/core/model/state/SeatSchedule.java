@@ -10,7 +10,6 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +70,7 @@ public final class SeatSchedule {
         if (!turnoverRule.isSet()) {
             return List.of();
         }
-        long reach = TURNOVER_REACH.dividedBy(ChronoUnit.MICROS.getDuration());
+        long reach = TURNOVER_REACH.toNanos() / 1_000;
         // Micros.of clamps a period without a start or an end to the range of a long.
         long from = Math.max(Micros.of(period.start()), Long.MIN_VALUE + reach) - reach;
         long until = Math.min(Micros.of(period.end()), Long.MAX_VALUE - reach) + reach;
@@ -132,13 +131,21 @@ public final class SeatSchedule {
                 Micros.of(period.start()), Micros.of(period.end()), Integer.MAX_VALUE, _ -> true);
     }
 
-    /** Filters by slot first, which is much cheaper than building each reservation. */
-    public List<Reservation> reservationsDuring(Slot period, Predicate<Slot> filter) {
+    /** Returns the reservations of some users that end after {@code moment}, ordered by start. */
+    public List<Reservation> reservationsOf(Predicate<UserId> isWanted, Instant moment) {
         return reservations.overlapping(
-                Micros.of(period.start()),
-                Micros.of(period.end()),
-                Integer.MAX_VALUE,
-                live -> filter.test(live.slot()));
+                Micros.of(moment), Long.MAX_VALUE, Integer.MAX_VALUE, live -> isWanted.test(live.user));
+    }
+
+    public List<Reservation> reservationsStartingIn(Slot period) {
+        long from = Micros.of(period.start());
+        return reservations.overlapping(from, Micros.of(period.end()), Integer.MAX_VALUE, live -> live.start >= from);
+    }
+
+    /** Returns the reservations that overlap any of the periods, ordered by start. */
+    public List<Reservation> reservationsDuring(Periods periods) {
+        return reservations.overlapping(
+                periods.firstMicros(), periods.lastMicros(), Integer.MAX_VALUE, periods::overlap);
     }
 
     /** Passes the summaries of the reservations that overlap the period to the consumer, ordered by start. */

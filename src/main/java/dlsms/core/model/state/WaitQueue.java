@@ -90,19 +90,26 @@ final class WaitQueue {
         List<TreeSet<WaitlistId>> competing = entry.requirements().isPresent()
                 ? findOverlapping(entry.requestedPeriod().orElseThrow(), any -> true)
                 : List.of(entryIds);
-        return (int) competing.stream()
-                        .flatMap(ids -> aheadOf(entry, ids))
-                        .limit(max - 1L)
-                        .count()
-                + 1;
+        int position = 1;
+        for (TreeSet<WaitlistId> ids : competing) {
+            position += countAhead(entry, ids, max - position);
+        }
+        return position;
     }
 
-    private Stream<WaitlistId> aheadOf(WaitlistEntry entry, TreeSet<WaitlistId> ids) {
-        return entry.isDisplaced()
-                ? displacedIds.headSet(entry.id()).stream().filter(ids::contains)
-                : Stream.concat(
-                        ids.headSet(entry.id()).stream(),
-                        displacedIds.tailSet(entry.id()).stream().filter(ids::contains));
+    /** Displaced entries come first. */
+    private int countAhead(WaitlistEntry entry, TreeSet<WaitlistId> ids, int max) {
+        int count = 0;
+        if (!entry.isDisplaced()) {
+            for (var older = ids.headSet(entry.id()).iterator(); count < max && older.hasNext(); older.next()) {
+                count += 1;
+            }
+        }
+        var displaced = entry.isDisplaced() ? displacedIds.headSet(entry.id()) : displacedIds.tailSet(entry.id());
+        for (var each = displaced.iterator(); count < max && each.hasNext(); ) {
+            count += ids.contains(each.next()) ? 1 : 0;
+        }
+        return count;
     }
 
     /**

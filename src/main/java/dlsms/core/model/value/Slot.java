@@ -13,8 +13,10 @@ import java.util.stream.Stream;
  */
 public record Slot(Instant start, Instant end) {
 
-    public static final Comparator<Slot> ORDER =
-            Comparator.comparing(Slot::start).thenComparing(Slot::end);
+    public static final Comparator<Slot> ORDER = (one, other) -> {
+        int order = one.start.compareTo(other.start); // composed comparators are several times slower
+        return order == 0 ? one.end.compareTo(other.end) : order;
+    };
 
     /** Returns whether the slots overlap. Adjacent slots don't. */
     public boolean overlaps(Slot other) {

@@ -12,10 +12,13 @@ import dlsms.core.rules.eligibility.BookingRuleChecks;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -55,10 +58,13 @@ public final class RuleConflicts {
      */
     public static List<Conflict> find(LibraryState state, List<BookingRules> changes, Instant now) {
         Map<List<BookingRules>, Conflict> bySources = new LinkedHashMap<>();
-        for (Scope scope : affectedScopes(state, changes)) {
+        Map<List<Object>, List<BookingRule>> conflictsByValues = new LinkedHashMap<>();
+        for (Scope scope : withDistinctRules(state.rules(), changes, affectedScopes(state, changes), now)) {
             for (LocalDate day : affectedDays(state.rules(), changes, scope, now)) {
                 RuleBook.EffectiveRules effective = state.rules().resolve(scope, day);
-                List<BookingRule> rules = conflictingRules(effective.rules());
+                List<BookingRule> rules = conflictsByValues.computeIfAbsent(
+                        List.of(effective.rules().values(), effective.rules().terms(), scope.groups()),
+                        _ -> conflictingRules(effective.rules()));
                 if (!rules.isEmpty() && bySources.size() < CONFLICTS_MAX) {
                     List<BookingRules> sources =
                             rules.stream().map(effective.sources()::get).toList();
@@ -89,6 +95,22 @@ public final class RuleConflicts {
             }
         }
         return scopes;
+    }
+
+    /** Keeps the first of the scopes that have the same records, as most areas do. */
+    private static List<Scope> withDistinctRules(
+            RuleBook book, List<BookingRules> changes, SortedSet<Scope> scopes, Instant now) {
+        SortedSet<Scope> withRecords = new TreeSet<>();
+        Stream.concat(book.all().stream(), changes.stream()).forEach(each -> withRecords.add(each.scope()));
+        Set<List<Object>> seen = new LinkedHashSet<>();
+        return scopes.stream()
+                .filter(scope -> seen.add(List.of(
+                        scope.selfAndEnclosingScopes().stream()
+                                .filter(withRecords::contains)
+                                .toList(),
+                        scope.groups(),
+                        book.effectiveDay(scope, now))))
+                .toList();
     }
 
     /** Returns the days on which a change applies, out of the first week of each period with the same rules. */
@@ -177,21 +199,22 @@ public final class RuleConflicts {
     }
 
     /** Returns the minutes of each run of consecutive slots that starts on a step. A run may pass midnight. */
-    private static SortedSet<Integer> slotLengths(String text, int startStep) {
+    private static BitSet slotLengths(String text, int startStep) {
         List<OpenSpan> slots = OpenSpan.sorted(RuleTextFormat.splitItems(text).stream()
                 .flatMap(item -> RuleTextFormat.parseSpan(item).stream())
                 .toList());
-        SortedSet<Integer> lengths = new TreeSet<>();
+        var lengths = new BitSet();
         slots.stream().filter(first -> first.from() % startStep == 0).forEach(first -> {
-            SortedSet<Integer> ends = new TreeSet<>(List.of(first.until()));
+            var ends = new BitSet();
+            ends.set(first.until());
             for (int midnight : List.of(0, MINUTES_PER_DAY)) {
                 for (OpenSpan next : slots) {
-                    if (ends.contains(midnight + next.from())) {
-                        ends.add(midnight + next.until());
+                    if (ends.get(midnight + next.from())) {
+                        ends.set(midnight + next.until());
                     }
                 }
             }
-            ends.forEach(end -> lengths.add(end - first.from()));
+            ends.stream().forEach(end -> lengths.set(end - first.from()));
         });
         return lengths;
     }

@@ -42,9 +42,11 @@ public final class ChangeExtent {
         switch (changed.record()) {
             case Seat seat -> {
                 Seat before = (Seat) changed.before().orElse(seat);
-                if (mayAffectAvailability(before, seat) || mayAffectMatching(before, seat)) {
+                if (isMovedOrRetired(before, seat) || mayAffectMatching(before, seat)) {
                     add(Scope.of(before), ALL_TIME);
                     add(Scope.of(seat), ALL_TIME);
+                } else if (mayAffectAvailability(before, seat)) {
+                    add(Scope.of(seat), periodOfChangedClosures(before, seat));
                 }
             }
             case OpeningHours hours -> add(hours.scope(), FreedTime.periodOfChangedHours(context, changed));
@@ -69,10 +71,28 @@ public final class ChangeExtent {
      * plans, so that bulk edits of these don't cause waitlist checks.
      */
     public static boolean mayAffectAvailability(Seat before, Seat after) {
-        return !Scope.of(before).equals(Scope.of(after))
+        return isMovedOrRetired(before, after)
                 || !before.details().closings().equals(after.details().closings())
-                || !before.details().lent().equals(after.details().lent())
+                || !before.details().lent().equals(after.details().lent());
+    }
+
+    private static boolean isMovedOrRetired(Seat before, Seat after) {
+        return !Scope.of(before).equals(Scope.of(after))
                 || before.details().retired() != after.details().retired();
+    }
+
+    /** Returns a period that covers all times at which the seat is closed or lent either before or after, only. */
+    private static Slot periodOfChangedClosures(Seat before, Seat after) {
+        if (before.maintenance() != after.maintenance()) {
+            return ALL_TIME;
+        }
+        List<Slot> earlier = before.details().unavailablePeriods().toList();
+        List<Slot> later = after.details().unavailablePeriods().toList();
+        return Stream.concat(
+                        earlier.stream().flatMap(period -> period.withoutAll(later).stream()),
+                        later.stream().flatMap(period -> period.withoutAll(earlier).stream()))
+                .reduce(Slot::union)
+                .orElse(ALL_TIME);
     }
 
     private boolean mayAffectMatching(Seat before, Seat after) {

@@ -16,12 +16,16 @@ import dlsms.core.model.User;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.RuleBook;
+import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.notification.RuleChange;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the people whose next step has changed, because other rules or opening hours now apply to their reservation.
@@ -36,6 +40,16 @@ import java.util.Optional;
  * a check-in was expected to carry over to the desk's next reservation and doesn't, the notice follows at the start.
  */
 final class ChangedSteps {
+
+    /** The rules that {@link CheckInTerms} and {@link ReturnTerms} read. Changing others needs no search. */
+    private static final Set<BookingRule> STEP_RULES = EnumSet.of(
+            BookingRule.NO_CHECK_IN,
+            BookingRule.CHECK_IN_EARLY_MINUTES,
+            BookingRule.NO_SHOWS_MAX,
+            BookingRule.PRESENCE,
+            BookingRule.PRESENCE_ON_RETURN,
+            BookingRule.LATE_RETURN_COUNTS,
+            BookingRule.LEAVING_COUNTS);
 
     private final LibraryState state;
     private final RuleChange change;
@@ -65,14 +79,12 @@ final class ChangedSteps {
      * room is left out, because its members learn about the check-in when it is confirmed.
      */
     static List<Reservation> candidates(Timetable timetable, RuleChange change) {
+        List<Scope> places = change.records().stream()
+                .filter(ChangedSteps::mayChangeSteps)
+                .map(changed -> ((PlaceRecord) changed.record()).scope())
+                .toList();
         return timetable.seats().stream()
-                .flatMap(seat -> {
-                    boolean reachesSeat = reaches(change, seat.seat());
-                    return seat.reservationsEndingAfter(change.time(), Integer.MAX_VALUE).stream()
-                            .filter(each -> reachesSeat
-                                    || change.formerGroups().containsKey(each.user())
-                                    || change.endsBreakBefore(each));
-                })
+                .flatMap(seat -> reachedReservations(seat, change, places).stream())
                 .filter(each -> (each.isAway() || awaitsCheckIn(each))
                         && !each.created().isAfter(change.time())
                         && !change.changedReservations().contains(each.id()))
@@ -80,11 +92,32 @@ final class ChangedSteps {
                 .toList();
     }
 
-    private static boolean reaches(RuleChange change, Seat seat) {
-        return change.formerSeats().containsKey(seat.id())
-                || change.records().stream()
-                        .anyMatch(changed ->
-                                ((PlaceRecord) changed.record()).scope().of("").contains(seat));
+    private static List<Reservation> reachedReservations(SeatSchedule schedule, RuleChange change, List<Scope> places) {
+        Seat seat = schedule.seat();
+        if (change.formerSeats().containsKey(seat.id()) || places.stream().anyMatch(place -> place.contains(seat))) {
+            return schedule.reservationsEndingAfter(change.time(), Integer.MAX_VALUE);
+        }
+        if (change.endedBreaks().stream().anyMatch(away -> away.seat().equals(seat.id()))) {
+            return schedule.reservationsEndingAfter(change.time(), Integer.MAX_VALUE).stream()
+                    .filter(each -> change.formerGroups().containsKey(each.user()) || change.endsBreakBefore(each))
+                    .toList();
+        }
+        return change.formerGroups().isEmpty()
+                ? List.of()
+                : schedule.reservationsOf(change.formerGroups()::containsKey, change.time());
+    }
+
+    private static boolean mayChangeSteps(LibraryEvent.Changed changed) {
+        if (!(changed.record() instanceof BookingRules)) {
+            return true;
+        }
+        var before = (BookingRules) changed.before().orElse(BookingRules.NONE);
+        var after = (BookingRules) changed.after().orElse(BookingRules.NONE);
+        return STEP_RULES.stream()
+                .anyMatch(rule -> !before.value(rule).equals(after.value(rule))
+                        || !Objects.equals(
+                                before.terms().texts().get(rule),
+                                after.terms().texts().get(rule)));
     }
 
     private static boolean awaitsCheckIn(Reservation reservation) {

@@ -62,7 +62,7 @@ final class Reminders {
         var starts = new Slot(
                 period.start().plus(leadTime), period.end().plus(leadTime).plusSeconds(1));
         return timetable.seats().stream()
-                .flatMap(seat -> seat.reservationsDuring(starts, slot -> starts.contains(slot.start())).stream())
+                .flatMap(seat -> seat.reservationsStartingIn(starts).stream())
                 .filter(reservation -> reservation.status() == Reservation.Status.CONFIRMED
                         && isDue(reservation, reservation.slot().start().minus(leadTime), period))
                 .map(reservation -> create(
