@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.model.Policy;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.core.storage.MemoryLogStore;
@@ -23,6 +24,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +65,27 @@ class GatewayTest {
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> gateway.read(Call.bySystem("", Duration.ofSeconds(5)), state -> state));
+    }
+
+    @Test
+    void ordinaryReadOvertakesCostlyOnesThatWait(@TempDir Path folder) throws Exception {
+        try (var real = TestNode.empty(folder);
+                var callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            Supplier<Call> call = () -> Call.bySystem("", Duration.ofMinutes(1)).withLocalRead(0);
+            var costlyCount = new AtomicInteger();
+            var countSeen = new CompletableFuture<Integer>();
+            Function<LibraryState, Boolean> costly = _ -> {
+                if (costlyCount.incrementAndGet() == 2) {
+                    real.gateway.readAsync(call.get(), _ -> countSeen.complete(costlyCount.get()));
+                }
+                Blocking.sleep(20); // the other callers arrive meanwhile
+                return true;
+            };
+
+            IntStream.range(0, 12).forEach(_ -> callers.execute(() -> real.gateway.readCostly(call.get(), costly)));
+
+            assertThat(countSeen.get(1, TimeUnit.MINUTES)).isLessThanOrEqualTo(3);
+        }
     }
 
     /** The command could precede the one that sets a new cluster's level, and would then stop every node. */

@@ -59,7 +59,7 @@ public final class BatchReservations {
         Inputs.check(Inputs.checkMayQueryUser(call, user));
         validate(requested, repetition, party);
         var rules = new LibraryRules(gateway.machine().policy());
-        SeriesPreview preview = gateway.read(call, state -> {
+        SeriesPreview preview = gateway.readCostly(call, state -> {
             var command = new ReserveSeveral(user, repeat(state, requested, repetition), party);
             return rules.preview(state, call.actor(), gateway.now(), command);
         });

@@ -90,7 +90,7 @@ public final class ChangeLists {
     }
 
     private ChangeListPreview tryOut(Call call, ChangeReservations command) {
-        return gateway.read(
+        return gateway.readCostly(
                 call, state -> gateway.machine().rules().preview(state, call.actor(), gateway.now(), command));
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class PossibleEnds {
 
     /** How many reservations one read decides on. */
-    private static final int DECISIONS_PER_READ = 12;
+    private static final int DECISIONS_PER_READ = 6;
 
     /** The refusals after which no later end is possible either. */
     private static final Set<Refusal> FINAL_REFUSALS = Set.of(

@@ -33,7 +33,7 @@ record Trials(Reader reader, LibraryRules rules, Actor actor, Instant now) {
 
             @Override
             public <R> R read(Function<LibraryState, R> query) {
-                R result = gateway.read(next, query);
+                R result = gateway.readCostly(next, query);
                 next = call.withLocalRead();
                 return result;
             }
