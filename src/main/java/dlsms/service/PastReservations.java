@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Reads past reservations from the disk, in descending order of id. Must not be called on the main loop's thread. */
 public final class PastReservations {
@@ -29,15 +28,17 @@ public final class PastReservations {
      * early to last until {@code start}.
      *
      * @param newestId the id at which the scan starts
-     * @param scannedMax the maximum number of reservations to scan
      */
     public static void forEachSince(
-            LibraryMachine machine, Instant start, int newestId, int scannedMax, Consumer<Reservation> consumer) {
+            LibraryMachine machine, Instant start, int newestId, Consumer<Reservation> consumer) {
         Instant earliestCreation = earliestCreation(machine, start);
-        scan(machine, newestId, scannedMax, batch -> {
+        for (int nextId = newestId; nextId > 0; ) {
+            List<Reservation> batch = machine.pastReservationsUpTo(new ReservationId(nextId), BATCH_SIZE);
             batch.forEach(consumer);
-            return batch.stream().anyMatch(each -> each.wasNumberedBefore(earliestCreation));
-        });
+            boolean isLast = batch.size() < BATCH_SIZE
+                    || batch.stream().anyMatch(each -> each.wasNumberedBefore(earliestCreation));
+            nextId = isLast ? 0 : batch.getLast().number() - 1;
+        }
     }
 
     /** Returns the query for the reservations of some seats that overlap a period. */
@@ -48,23 +49,5 @@ public final class PastReservations {
 
     private static Instant earliestCreation(LibraryMachine machine, Instant start) {
         return start.minus(machine.policy().aheadMax().plusDays(1));
-    }
-
-    /**
-     * Scans past reservations in batches.
-     *
-     * @param newestId the id at which the scan starts
-     * @param scannedMax the maximum number of reservations to scan
-     * @param shouldStop receives each batch and returns true to stop the scan
-     */
-    public static void scan(
-            LibraryMachine machine, int newestId, int scannedMax, Predicate<List<Reservation>> shouldStop) {
-        int nextId = newestId;
-        for (int scannedCount = 0; nextId > 0 && scannedCount < scannedMax; scannedCount += BATCH_SIZE) {
-            List<Reservation> batch = machine.pastReservationsUpTo(new ReservationId(nextId), BATCH_SIZE);
-            nextId = shouldStop.test(batch) || batch.size() < BATCH_SIZE
-                    ? 0
-                    : batch.getLast().number() - 1;
-        }
     }
 }

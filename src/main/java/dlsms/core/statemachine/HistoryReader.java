@@ -6,6 +6,7 @@ import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.NameRetention;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
+import dlsms.core.model.value.UserId;
 import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.StoredHistory;
 import java.time.LocalDate;
@@ -70,6 +71,11 @@ public final class HistoryReader {
     /** See {@link StoredHistory#summarize}. */
     public boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer) {
         return storedHistory().summarize(query, consumer);
+    }
+
+    /** See {@link StoredHistory#invitationsOf}. */
+    public List<Reservation> invitationsOf(UserId guest, int newestId, int max) {
+        return storedHistory().invitationsOf(guest, newestId, max);
     }
 
     /** See {@link StoredHistory#scrubbedErasureIndex}. */

@@ -5,8 +5,10 @@ import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
@@ -27,6 +29,9 @@ final class HistoryBlock {
     private final byte[] statuses = new byte[IDS];
     private final long[] startMicros = new long[IDS];
     private final long[] endMicros = new long[IDS];
+
+    /** A guest and a position for each invitation that a reservation has had. Most blocks have few. */
+    private int[] invitations = {};
 
     // These bounds never shrink.
     private long earliestStartMicros = Long.MAX_VALUE;
@@ -50,6 +55,11 @@ final class HistoryBlock {
         endMicros[at] = summary.endMicros();
         earliestStartMicros = Math.min(earliestStartMicros, summary.startMicros());
         latestEndMicros = Math.max(latestEndMicros, summary.endMicros());
+        reservation.party().distinctGuests().forEach(guest -> {
+            invitations = Arrays.copyOf(invitations, invitations.length + 2);
+            invitations[invitations.length - 2] = guest.user().value();
+            invitations[invitations.length - 1] = at;
+        });
         if (reservation.wasNumberedBefore(firstNumberedAt)) {
             firstNumberedAt = reservation.created();
         }
@@ -87,6 +97,17 @@ final class HistoryBlock {
                         continued.get(at),
                         startMicros[at],
                         endMicros[at]));
+            }
+        }
+        return found;
+    }
+
+    /** Returns the ids of the reservations to which the user may have been invited. */
+    synchronized List<ReservationId> findInvitations(UserId guest) {
+        var found = new ArrayList<ReservationId>();
+        for (int pair = 0; pair < invitations.length; pair += 2) {
+            if (invitations[pair] == guest.value()) {
+                found.add(new ReservationId(firstId + invitations[pair + 1]));
             }
         }
         return found;

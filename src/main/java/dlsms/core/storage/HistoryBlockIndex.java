@@ -4,13 +4,17 @@ import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Caches the summaries of past reservations, in blocks of consecutive ids, so that a search needs no disk. The blocks
@@ -79,6 +83,17 @@ final class HistoryBlockIndex {
             }
         }
         return isComplete;
+    }
+
+    /** Returns the ids up to about {@code newestId} to which the user may have been invited, highest first. */
+    List<ReservationId> findInvitations(Reader reader, UserId guest, int newestId) {
+        return IntStream.rangeClosed(0, newestId / HistoryBlock.IDS)
+                .boxed()
+                .flatMap(number -> readBlock(reader, number).stream())
+                .flatMap(block -> block.findInvitations(guest).stream())
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .toList();
     }
 
     private boolean collectBlocks(Reader reader, HistoryQuery query, Deque<HistoryBlock> searched) {

@@ -292,6 +292,16 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     }
 
     @Override
+    public List<Reservation> invitationsOf(UserId guest, int newestId, int max) {
+        return database.readOrReportCorruption(
+                () -> blockIndex.findInvitations(pastRecords::forEachBetween, guest, newestId).stream()
+                        .flatMap(id -> pastRecords.find(id).stream())
+                        .filter(past -> past.party().findGuest(guest).isPresent())
+                        .limit(max)
+                        .toList());
+    }
+
+    @Override
     public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
         return database.readOrReportCorruption(() -> totals.find(branch, first, last));
     }

@@ -5,6 +5,7 @@ import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -25,6 +26,9 @@ public interface StoredHistory {
 
     /** Like {@link #search}, but much faster, because it reads the disk only the first time. */
     boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer);
+
+    /** Returns the newest {@code max} past reservations with this guest. Like {@link #summarize}, it uses the index. */
+    List<Reservation> invitationsOf(UserId guest, int newestId, int max);
 
     /** Returns the daily totals for a branch's areas from {@code first} to {@code last}, ordered by day. */
     List<DayTotals> totals(String branch, LocalDate first, LocalDate last);

@@ -12,6 +12,7 @@ import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ public final class AccountEnds {
 
     /** Returns the accounts that are scheduled to expire, earliest first. */
     public List<User> listExpiring(Call call) {
-        List<User> users = gateway.read(call, state -> List.copyOf(state.users()));
+        Collection<User> users = gateway.read(call, state -> state.users());
         return Blocking.compute(() -> users.stream()
                 .filter(user -> user.lifecycle().expiresAt().isPresent())
                 .sorted(Comparator.comparing(

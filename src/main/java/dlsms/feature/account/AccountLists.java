@@ -11,6 +11,7 @@ import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,7 +23,6 @@ final class AccountLists {
     private static final int DESK_RESULTS_MAX = 20;
 
     private final Gateway gateway;
-    private final ReservingUsers reservingUsers = new ReservingUsers();
     private final AccountSearch search = new AccountSearch();
 
     AccountLists(Gateway gateway) {
@@ -47,12 +47,12 @@ final class AccountLists {
         if (!query.isEmpty()) {
             Accounts.logDeskLookup(call, snapshot.named().map(User::id));
         }
-        return Blocking.compute(() -> {
-            List<User> users = visibleUsers(snapshot).stream()
-                    .filter(user -> filter.matches(user, now))
-                    .toList();
-            return search.find(users, query, snapshot.named(), afterId, limit);
-        });
+        return Blocking.compute(() -> search.find(
+                visibleUsers(snapshot).stream().filter(user -> filter.matches(user, now)),
+                query,
+                snapshot.named(),
+                afterId,
+                limit));
     }
 
     /** Returns the account with this ID or card, followed by those of the branches' users that have this name. */
@@ -111,26 +111,29 @@ final class AccountLists {
      * @param named the account whose whole student ID or card number is the query
      * @param branchUsers the limit for staff of some branches
      */
-    private record Snapshot(List<User> users, Optional<User> named, Optional<BranchUsers> branchUsers) {}
+    private record Snapshot(Collection<User> users, Optional<User> named, Optional<BranchUsers> branchUsers) {}
 
-    private static Snapshot takeSnapshot(LibraryState state, Call call, String query) {
+    private Snapshot takeSnapshot(LibraryState state, Call call, String query) {
         Rights rights = call.actor().rights();
         Optional<User> named = state.userByStudentId(query).or(() -> state.userByField(ProfileField.CARD, query));
         if (!mayList(call) && !AccountSearch.isNameQuery(query)) {
             return new Snapshot(named.stream().toList(), named, Optional.empty());
         }
         return new Snapshot(
-                List.copyOf(state.users()),
+                state.users(),
                 named,
-                rights.mayListAllAccounts() ? Optional.empty() : Optional.of(BranchUsers.of(state, rights)));
+                rights.mayListAllAccounts()
+                        ? Optional.empty()
+                        : Optional.of(BranchUsers.of(gateway.machine(), state, rights)));
     }
 
     /** Returns the accounts that the caller may see, ordered by number. Too slow for the main loop. */
-    private List<User> visibleUsers(Snapshot snapshot) {
+    private Collection<User> visibleUsers(Snapshot snapshot) {
         return snapshot.branchUsers()
-                .map(people -> people.toFilter(reservingUsers, gateway.machine(), gateway.now()))
+                .map(people -> people.toFilter(gateway.now()))
                 .map(isListed -> isListed.or(user -> snapshot.named().orElse(null) == user))
-                .map(isVisible -> snapshot.users().stream().filter(isVisible).toList())
+                .<Collection<User>>map(
+                        isVisible -> snapshot.users().stream().filter(isVisible).toList())
                 .orElse(snapshot.users());
     }
 }

@@ -41,10 +41,9 @@ final class AccountSearch {
      * @param query words that must all match, in any order; an empty query matches every user
      * @param named a user who is included even if the query doesn't match
      */
-    List<User> find(Collection<User> users, String query, Optional<User> named, UserId afterId, int limit) {
+    List<User> find(Stream<User> users, String query, Optional<User> named, UserId afterId, int limit) {
         List<String> words = words(query);
-        return users.stream()
-                .filter(user -> user.id().compareTo(afterId) > 0)
+        return users.filter(user -> user.id().compareTo(afterId) > 0)
                 .filter(user -> words.isEmpty()
                         || named.orElse(null) == user
                         || words.stream().allMatch(searchText(user)::contains))
@@ -80,7 +79,7 @@ final class AccountSearch {
         return SearchText.normalize(user.name()) + "\n" + SearchText.normalizeExpandingUmlauts(user.name());
     }
 
-    static List<User> findWithSharedCard(List<User> users, UserId afterId, int limit) {
+    static List<User> findWithSharedCard(Collection<User> users, UserId afterId, int limit) {
         return users.stream()
                 .filter(user -> !user.details().card().isEmpty())
                 .collect(Collectors.groupingBy(

@@ -6,11 +6,13 @@ import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.LoanBook;
-import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.LibraryMachine;
+import dlsms.service.ReservationSnapshot;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
@@ -23,10 +25,13 @@ import java.util.stream.Stream;
  *
  * @param requesters the users who have an entry or a loan in the branches
  */
-record BranchUsers(Rights rights, Timetable timetable, int lastReservationNumber, List<UserId> requesters) {
+record BranchUsers(Rights rights, ReservationSnapshot reservations, List<UserId> requesters) {
+
+    /** A reservation counts for this long after its end. */
+    private static final Duration HISTORY_PERIOD = Duration.ofDays(180);
 
     /** Must be called on the main loop's thread. */
-    static BranchUsers of(LibraryState state, Rights rights) {
+    static BranchUsers of(LibraryMachine machine, LibraryState state, Rights rights) {
         LoanBook loans = state.loans();
         List<UserId> requesters = Stream.of(
                         state.waitlist().all().stream()
@@ -41,12 +46,16 @@ record BranchUsers(Rights rights, Timetable timetable, int lastReservationNumber
                                 .map(Loan::user))
                 .flatMap(users -> users)
                 .toList();
-        return new BranchUsers(rights, state.timetable(), state.lastIds().reservation(), requesters);
+        return new BranchUsers(rights, ReservationSnapshot.of(machine, state), requesters);
     }
 
     /** Returns a filter that accepts these people. Reads the disk, so don't call it on the main loop. */
-    Predicate<User> toFilter(ReservingUsers reservingUsers, LibraryMachine machine, Instant now) {
-        BitSet users = reservingUsers.find(machine, timetable, lastReservationNumber, rights, now);
+    Predicate<User> toFilter(Instant now) {
+        var users = new BitSet();
+        reservations.search(
+                seat -> rights.appliesTo(seat.branch()),
+                new Slot(now.minus(HISTORY_PERIOD), Instant.MAX),
+                found -> users.set(found.user()));
         requesters.forEach(user -> users.set(user.value()));
         boolean listsColleagues = rights.has(Permission.MANAGE);
         return user -> users.get(user.number())

@@ -5,6 +5,7 @@ import dlsms.core.model.LoanPlace;
 import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
+import dlsms.core.model.state.IdTable;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
@@ -21,7 +22,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -76,10 +76,9 @@ public final class AuditLog {
      * accounts that have since been removed from the user table, as most erased accounts have.
      */
     private Predicate<Integer> erasedUsers(LibraryState state) {
-        Set<Integer> erasedIds =
-                state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());
-        return number ->
-                erasedIds.contains(number) || gateway.machine().accountTracker().isRemoved(new UserId(number));
+        IdTable<User> users = state.users();
+        return number -> users.get(number).filter(User::isErased).isPresent()
+                || gateway.machine().accountTracker().isRemoved(new UserId(number));
     }
 
     /** @param isInPostgres true if the rows come from PostgreSQL, false if they come from the node's outbox */
@@ -87,16 +86,19 @@ public final class AuditLog {
 
     /**
      * Returns the audit rows about a person. If PostgreSQL is unavailable, returns no rows instead of failing, so that
-     * the person still gets the rest of their data.
+     * the person still gets the rest of their data. The outbox is skipped for an erased person, because its events may
+     * still contain the name.
      */
-    public PersonalRows findRowsAbout(UserId user, int entriesMax, int rowsMax) {
+    public PersonalRows findRowsAbout(User user, int rowsMax) {
         if (!projections.hasDatabase()) {
             return new PersonalRows(
                     false,
-                    Blocking.compute(() -> outbox.findByUser(user, gateway.appliedIndex(), entriesMax, rowsMax)));
+                    user.isErased()
+                            ? new PersonalAuditRow.Rows(List.of(), false)
+                            : Blocking.compute(() -> outbox.findByUser(user.id(), rowsMax)));
         }
         try {
-            return new PersonalRows(true, projections.auditOf(user, rowsMax));
+            return new PersonalRows(true, projections.auditOf(user.id(), rowsMax));
         } catch (FailureException _) {
             return new PersonalRows(true, new PersonalAuditRow.Rows(List.of(), false));
         }

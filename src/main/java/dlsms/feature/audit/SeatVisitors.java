@@ -2,32 +2,26 @@ package dlsms.feature.audit;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.state.SeatSchedule;
-import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
-import dlsms.feature.reservations.ReservationList;
 import dlsms.feature.reservations.Reservations;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.PastReservations;
+import dlsms.service.ReservationSnapshot;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 
 /** Finds a seat's checked-in reservations. Restricted to staff of the seat's branch. Thread-safe. */
 public final class SeatVisitors {
 
     private static final Duration PERIOD_MAX = Duration.ofDays(7);
+    private static final Duration EARLY_CHECK_IN_MAX = Duration.ofDays(1);
     private static final int VISITORS_MAX = 1_000;
 
     private final Gateway gateway;
@@ -42,18 +36,13 @@ public final class SeatVisitors {
      */
     public record Visitors(List<Reservations.Detail> reservations, boolean isIncomplete) {}
 
-    /** @param lastReservationId the number of the library's newest reservation */
-    private record SeatData(SeatSchedule schedule, int lastReservationId) {}
-
     private record SearchResult(List<Reservation> found, boolean isIncomplete) {}
 
     public Visitors find(Call call, SeatId seat, Slot period) {
         Inputs.check(validatePeriod(period));
-        SeatData seatData = gateway.readSeat(
-                call,
-                seat,
-                (state, schedule) -> new SeatData(schedule, state.lastIds().reservation()));
-        SearchResult found = Blocking.compute(() -> search(seatData, period));
+        ReservationSnapshot snapshot =
+                gateway.readSeat(call, seat, (state, _) -> ReservationSnapshot.of(gateway.machine(), state));
+        SearchResult found = Blocking.compute(() -> search(snapshot, seat, period));
         return gateway.read(call.withLocalRead(), state -> toVisitors(state, found));
     }
 
@@ -64,37 +53,21 @@ public final class SeatVisitors {
                 : Optional.empty();
     }
 
-    private SearchResult search(SeatData seatData, Slot period) {
-        var found = new TreeMap<ReservationId, Reservation>();
-        Consumer<Reservation> addIfMatching = each -> {
-            if (each.seat().equals(seatData.schedule().seat().id()) && mayHaveOccupied(each, period)) {
-                found.put(each.id(), each);
-            }
-        };
-        seatData.schedule()
-                .reservationsEndingAfter(period.start(), Integer.MAX_VALUE)
-                .forEach(addIfMatching);
-        var oldestPerBatch = new ArrayList<Instant>();
-        var scannedCount = new AtomicLong();
-        // The scan runs from the highest reservation number down. It can't stop at the first reservation that is too
-        // old, because imported reservations have high numbers even if they are old.
-        PastReservations.scan(
-                gateway.machine(), seatData.lastReservationId(), ReservationList.HISTORY_SEARCH_MAX, batch -> {
-                    batch.forEach(addIfMatching);
-                    scannedCount.addAndGet(batch.size());
-                    batch.stream()
-                            .map(Reservation::created)
-                            .min(Comparator.naturalOrder())
-                            .ifPresent(oldestPerBatch::add);
-                    return false;
-                });
-        boolean isTooOld = scannedCount.get() >= ReservationList.HISTORY_SEARCH_MAX
-                && oldestPerBatch.getLast().isAfter(period.start());
-        List<Reservation> sorted = found.values().stream()
-                .sorted(Comparator.comparing(each -> each.checkedIn().orElseThrow()))
+    private static SearchResult search(ReservationSnapshot snapshot, SeatId seat, Slot period) {
+        var found = new ArrayList<Reservation>();
+        snapshot.search(
+                each -> each.id().equals(seat),
+                new Slot(period.start(), period.end().plus(EARLY_CHECK_IN_MAX)),
+                summary -> snapshot.read(summary)
+                        .filter(each -> mayHaveOccupied(each, period))
+                        .ifPresent(found::add));
+        List<Reservation> sorted = found.stream()
+                .sorted(Comparator.comparing(
+                                (Reservation each) -> each.checkedIn().orElseThrow())
+                        .thenComparing(Reservation::id))
                 .limit(VISITORS_MAX)
                 .toList();
-        return new SearchResult(sorted, isTooOld || found.size() > VISITORS_MAX);
+        return new SearchResult(sorted, found.size() > VISITORS_MAX);
     }
 
     private static boolean mayHaveOccupied(Reservation reservation, Slot period) {

@@ -3,6 +3,7 @@ package dlsms.feature.doctor;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.User;
 import dlsms.core.model.Webhook;
+import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MachineAccountIds;
 import dlsms.core.model.value.MessageChannel;
@@ -57,11 +58,10 @@ final class ClusterChecks {
     private static List<Finding> checkKeys(Gateway gateway) {
         Instant now = gateway.now();
         try {
-            List<User> programs = gateway.read(
-                    Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
-                    state -> state.users().stream()
+            List<User> programs =
+                    gateway.read(Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0), LibraryState::users).stream()
                             .filter(user -> MachineAccountIds.isProgram(user.studentId()))
-                            .toList());
+                            .toList();
             return KeyFindings.of(programs, gateway.machine().userAccess()::rightsOfKeyOwner, now);
         } catch (FailureException _) {
             return List.of(

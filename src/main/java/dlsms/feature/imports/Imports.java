@@ -22,6 +22,7 @@ import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import java.nio.charset.Charset;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -100,7 +101,7 @@ public final class Imports {
      * Returns the unused one-time codes that one of the caller's imports created. The import may have run on any node.
      */
     public List<ImportReport.AccountCode> codes(Call call, String importId) {
-        List<User> users = gateway.read(call, state -> List.copyOf(state.users()));
+        Collection<User> users = gateway.read(call, state -> state.users());
         return Blocking.compute(() -> new ImportCodes(gateway, call.actor().user(), importId).codesFor(users.stream()));
     }
 }

@@ -13,6 +13,7 @@ import dlsms.service.DeviceActivity;
 import dlsms.service.Gateway;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,11 +46,11 @@ final class Devices {
     /** @param isLastScreen whether an area would have no working check-in screen without this device */
     record Entry(Device device, boolean isLastScreen) {}
 
-    private record Snapshot(List<User> users, Timetable seats) {}
+    private record Snapshot(Collection<User> users, Timetable seats) {}
 
     /** Returns the devices of all branches, ordered by account number. */
     List<Entry> list(Call call) {
-        Snapshot snapshot = gateway.read(call, state -> new Snapshot(List.copyOf(state.users()), state.timetable()));
+        Snapshot snapshot = gateway.read(call, state -> new Snapshot(state.users(), state.timetable()));
         Instant now = gateway.now();
         return Blocking.compute(() -> {
             List<Device> devices = snapshot.users().stream()

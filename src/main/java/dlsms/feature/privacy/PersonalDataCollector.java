@@ -8,8 +8,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.state.Timetable;
-import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.loans.Allocations;
 import dlsms.feature.loans.ApplicationView;
@@ -23,14 +21,12 @@ import dlsms.service.Call;
 import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.PastReservations;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Collects the data that the nodes store about one person. Thread-safe. */
 public final class PersonalDataCollector {
@@ -40,15 +36,6 @@ public final class PersonalDataCollector {
      * invitations.
      */
     public static final int RESERVATIONS_MAX = 5_000;
-
-    /**
-     * The maximum number of records to scan when users request their own data. Finding past invitations requires a
-     * scan, because past reservations are not indexed by guest.
-     */
-    private static final int USER_SCAN_MAX = 200_000;
-
-    /** The higher scan limit for staff, who ask rarely and must be able to give a complete answer. */
-    private static final int STAFF_SCAN_MAX = 2_000_000;
 
     private static final Comparator<Reservation> NEWEST_FIRST =
             Comparator.comparing(Reservation::id).reversed();
@@ -93,26 +80,17 @@ public final class PersonalDataCollector {
      */
     public record LoanRecords(List<Loans.LoanView> loans, List<ApplicationView> applications, boolean isComplete) {}
 
-    /**
-     * The data that is read from memory.
-     *
-     * @param timetable all seats with everybody's reservations
-     */
-    private record InMemoryData(Reservations.LiveReservations ownReservations, Timetable timetable) {}
+    /** The reservations that are in memory. */
+    private record InMemoryData(Reservations.LiveReservations ownReservations, List<Reservation> invitations) {}
 
     /** The reservations from memory and disk, before their seats and people are looked up. */
-    private record ScanResult(List<Reservation> ownReservations, List<Reservation> invitations, boolean isComplete) {}
-
-    /** Returns the maximum number of records to scan for this caller. */
-    public static int scanLimitFor(Call call) {
-        return call.actor().rights().has(Permission.ADMINISTER) ? STAFF_SCAN_MAX : USER_SCAN_MAX;
-    }
+    private record ScanResult(List<Reservation> ownReservations, List<Reservation> invitations) {}
 
     public PersonalRecords collect(Call call, UserId user) {
         Inputs.check(Inputs.checkMayQueryUser(call, user));
         InMemoryData live = gateway.read(call, state -> readInMemory(state, user))
                 .orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
-        ScanResult scan = Blocking.compute(() -> scanReservations(user, live, scanLimitFor(call)));
+        ScanResult scan = Blocking.compute(() -> addPastReservations(user, live));
         Call localCall = call.withLocalRead();
         List<PersonalNotice> receivedNotices = notices.list(localCall, user, NoticeList.CACHED_NOTICES_MAX);
         return gateway.read(localCall, state -> {
@@ -123,35 +101,32 @@ public final class PersonalDataCollector {
 
     private static Optional<InMemoryData> readInMemory(LibraryState state, UserId user) {
         return state.user(user)
-                .map(any -> new InMemoryData(Reservations.LiveReservations.of(state, user), state.timetable()));
+                .map(any -> new InMemoryData(
+                        Reservations.LiveReservations.of(state, user),
+                        Stream.concat(
+                                        state.parties().invitationsOf(user).stream(),
+                                        state.parties().completedMeetingsOf(user))
+                                .toList()));
     }
 
-    private ScanResult scanReservations(UserId user, InMemoryData live, int scanMax) {
+    private ScanResult addPastReservations(UserId user, InMemoryData live) {
         List<Reservation> ownReservations =
                 live.ownReservations().mergeWith(gateway.machine().readPastReservationsOf(user, RESERVATIONS_MAX + 1));
+        List<Reservation> pastInvitations = gateway.machine()
+                .history()
+                .invitationsOf(user, live.ownReservations().lastReservationId(), RESERVATIONS_MAX + 1);
         var invitations = new TreeMap<Integer, Reservation>();
-        Consumer<Reservation> addIfInvited =
-                each -> each.party().findGuest(user).ifPresent(guest -> invitations.putIfAbsent(each.number(), each));
-        // Scan all seats, because the guest index omits completed reservations that are still in memory.
-        live.timetable()
-                .seats()
-                .forEach(seat -> seat.reservationsEndingAfter(Instant.EPOCH, Integer.MAX_VALUE)
-                        .forEach(addIfInvited));
-        var scannedCount = new AtomicInteger();
-        PastReservations.scan(gateway.machine(), live.ownReservations().lastReservationId(), scanMax, past -> {
-            scannedCount.addAndGet(past.size());
-            past.forEach(addIfInvited);
-            return false;
-        });
-        return new ScanResult(ownReservations, List.copyOf(invitations.values()), scannedCount.get() < scanMax);
+        Stream.concat(live.invitations().stream(), pastInvitations.stream())
+                .forEach(each -> invitations.putIfAbsent(each.number(), each));
+        return new ScanResult(ownReservations, List.copyOf(invitations.values()));
     }
 
     private PersonalRecords toRecords(
             LibraryState state, User user, ScanResult scan, List<PersonalNotice> receivedNotices, LoanRecords lending) {
         return new PersonalRecords(
                 user,
-                toListing(state, scan.ownReservations(), true),
-                toListing(state, scan.invitations(), scan.isComplete()),
+                toListing(state, scan.ownReservations()),
+                toListing(state, scan.invitations()),
                 state.waitlistOf(user.id()).stream()
                         .map(entry -> Waitlist.EntryView.of(state, entry, gateway.now()))
                         .toList(),
@@ -187,13 +162,13 @@ public final class PersonalDataCollector {
                 visible.size() == state.loans().applicationsOf(user).count());
     }
 
-    private static ReservationListing toListing(LibraryState state, List<Reservation> all, boolean isScanComplete) {
+    private static ReservationListing toListing(LibraryState state, List<Reservation> all) {
         return new ReservationListing(
                 all.stream()
                         .sorted(NEWEST_FIRST)
                         .limit(RESERVATIONS_MAX)
                         .map(each -> Reservations.detail(state, each))
                         .toList(),
-                isScanComplete && all.size() <= RESERVATIONS_MAX);
+                all.size() <= RESERVATIONS_MAX);
     }
 }

@@ -1,6 +1,5 @@
 package dlsms.feature.privacy;
 
-import dlsms.core.model.User;
 import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.audit.AuditLog;
@@ -17,8 +16,8 @@ public final class PersonalDataExports {
     public static final int AUDIT_ROWS_MAX = 10_000;
 
     /**
-     * The maximum number of concurrent exports per node. Exports are expensive, because each one searches the disk and
-     * the whole audit log. Users and staff have separate limits, so that students' exports cannot block an export by
+     * The maximum number of concurrent exports per node. The first after a start reads the whole history.
+     * Users and staff have separate limits, so that students' exports cannot block an export by
      * staff.
      */
     private static final int CONCURRENT_EXPORTS_MAX = 1;
@@ -45,18 +44,9 @@ public final class PersonalDataExports {
         }
         try {
             PersonalDataCollector.PersonalRecords records = collector.collect(call, user);
-            return new Export(records, readAuditRows(call, records.user()));
+            return new Export(records, auditLog.findRowsAbout(records.user(), AUDIT_ROWS_MAX));
         } finally {
             permits.release();
         }
-    }
-
-    /**
-     * Returns the audit log rows about the user. If the user has been erased, the outbox is skipped, because the events
-     * there still contain the user's name.
-     */
-    private AuditLog.PersonalRows readAuditRows(Call call, User user) {
-        return auditLog.findRowsAbout(
-                user.id(), user.isErased() ? 0 : PersonalDataCollector.scanLimitFor(call), AUDIT_ROWS_MAX);
     }
 }

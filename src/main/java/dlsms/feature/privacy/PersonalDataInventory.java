@@ -13,6 +13,7 @@ import dlsms.feature.cluster.Members;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -29,7 +30,7 @@ public record PersonalDataInventory(
         PlaceDetails library,
         List<String> nodes,
         RetentionPeriods retention,
-        List<User> users,
+        Collection<User> users,
         List<BookingRules> rules,
         List<Webhook> webhooks,
         boolean hasLoans,
@@ -48,7 +49,7 @@ public record PersonalDataInventory(
                 state.places().details().get(Scope.ALL).orElse(PlaceDetails.empty(0, Scope.ALL)),
                 nodes,
                 RetentionPeriods.of(state),
-                List.copyOf(state.users()),
+                state.users(),
                 List.copyOf(state.rules().all()),
                 state.messages().webhooks(),
                 !state.loans().places().isEmpty(),

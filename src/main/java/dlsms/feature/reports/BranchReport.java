@@ -12,17 +12,16 @@ import dlsms.core.model.value.Figure;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
-import dlsms.core.model.value.UserId;
 import dlsms.service.SearchText;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -49,8 +49,8 @@ public final class BranchReport {
 
     private final BranchHistory history;
     private final Map<SeatId, Seat> seats = new HashMap<>();
-    private final Map<UserId, User> users = new HashMap<>();
-    private final Map<String, Area> areas = new TreeMap<>(SearchText.NATURAL_ORDER);
+    private final IntFunction<Optional<User>> users;
+    private final Map<String, Area> areas = new HashMap<>();
     private final SortedMap<LocalDate, SeatMinutes> minutesByDay = new TreeMap<>();
     private final Attendance attendance = new Attendance();
     private final DemandFigures demand = new DemandFigures();
@@ -194,14 +194,19 @@ public final class BranchReport {
         }
     }
 
-    BranchReport(Slot period, Instant now, Collection<Seat> branchSeats, List<User> allUsers, BranchHistory history) {
+    BranchReport(
+            Slot period,
+            Instant now,
+            Collection<Seat> branchSeats,
+            IntFunction<Optional<User>> users,
+            BranchHistory history) {
         this.period = period;
         this.now = now;
         this.history = history;
         this.elapsedPeriod = period.intersection(new Slot(period.start(), now));
         this.seatsInUse = new ConcurrentSeatCounter(elapsedPeriod);
         branchSeats.forEach(seat -> seats.put(seat.id(), seat));
-        allUsers.forEach(user -> users.put(user.id(), user));
+        this.users = users;
     }
 
     private Area area(String name) {
@@ -223,8 +228,9 @@ public final class BranchReport {
         }
         countedReservationIds.set(reservation.number());
         Instant countedAt = history.countedAt(reservation);
-        User user = users.get(reservation.user());
-        String group = user == null ? "" : user.groupAt(countedAt);
+        String group = users.apply(reservation.user().value())
+                .map(user -> user.groupAt(countedAt))
+                .orElse("");
         if (period.contains(countedAt)) {
             attendance.add(reservation, group);
         }
@@ -417,6 +423,8 @@ public final class BranchReport {
 
     /** Returns the areas, ordered by name. */
     public List<Area> areas() {
-        return new ArrayList<>(areas.values());
+        return areas.values().stream()
+                .sorted(Comparator.comparing(Area::name, SearchText.NATURAL_ORDER))
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.BranchHistory;
+import dlsms.core.model.state.IdTable;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.PlaceTable;
 import dlsms.core.model.state.SeatSchedule;
@@ -170,7 +171,7 @@ public final class Reports {
             PlaceTable<PlaceDetails> places,
             DayOfWeek firstWeekday,
             int lastReservationId,
-            List<User> users,
+            IdTable<User> users,
             List<LoanCounts> loans,
             int retentionDays,
             long version) {
@@ -183,7 +184,7 @@ public final class Reports {
                     state.places().details(),
                     state.rules().resolve(new Scope(branch, ""), now).firstWeekday(),
                     state.lastIds().reservation(),
-                    List.copyOf(state.users()),
+                    state.users(),
                     LoanCounts.of(state.loans(), branch, now),
                     state.retention().days(),
                     version);
@@ -219,7 +220,7 @@ public final class Reports {
                 .filter(each -> each.seat().branch().equals(period.branch()))
                 .toList();
         List<Seat> seats = schedules.stream().map(SeatSchedule::seat).toList();
-        var report = new BranchReport(timeRange, now, seats, period.input().users(), period.branchHistory());
+        var report = new BranchReport(timeRange, now, seats, period.input().users()::get, period.branchHistory());
         schedules.forEach(each -> each.reservationsDuring(timeRange).forEach(report::add));
         HistoryReader history = gateway.machine().history();
         HistoryQuery past = PastReservations.query(

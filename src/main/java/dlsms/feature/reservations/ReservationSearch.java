@@ -6,20 +6,13 @@ import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.state.SeatSchedule;
-import dlsms.core.model.state.Timetable;
-import dlsms.core.model.value.ReservationId;
-import dlsms.core.model.value.SeatId;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.service.Call;
 import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.PastReservations;
-import java.util.BitSet;
-import java.util.HashSet;
+import dlsms.service.ReservationSnapshot;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -29,22 +22,15 @@ import java.util.function.Predicate;
  */
 final class ReservationSearch {
 
-    private final LibraryMachine machine;
     private final ReservationFilter filter;
     private final Predicate<Seat> isInPlace;
-    private final Timetable timetable;
-    private final int lastReservationId;
-
-    /** A reservation that ends during the search is also in the history. The version in the snapshot counts. */
-    private final BitSet liveIds = new BitSet();
+    private final ReservationSnapshot snapshot;
 
     private ReservationSearch(
             LibraryMachine machine, LibraryState state, ReservationFilter filter, Predicate<Seat> isInPlace) {
-        this.machine = machine;
         this.filter = filter;
         this.isInPlace = isInPlace;
-        this.timetable = state.timetable();
-        this.lastReservationId = state.lastIds().reservation();
+        this.snapshot = ReservationSnapshot.of(machine, state);
     }
 
     /** Takes the snapshot. Refuses an unknown place, and a branch in which the caller doesn't work. */
@@ -65,34 +51,19 @@ final class ReservationSearch {
 
     /** Passes each match to the consumer once, in no particular order. */
     void forEach(Consumer<ReservationSummary> consumer) {
-        Set<SeatId> seats = new HashSet<>();
-        for (SeatSchedule schedule : timetable.seats()) {
-            Seat seat = schedule.seat();
-            if (isInPlace.test(seat) && filter.seat().map(seat.id()::equals).orElse(true)) {
-                seats.add(seat.id());
-                schedule.summarize(filter.period(), live -> {
-                    liveIds.set(live.id());
-                    if (filter.matches(live)) {
-                        consumer.accept(live);
+        snapshot.search(
+                isInPlace.and(seat -> filter.seat().map(seat.id()::equals).orElse(true)),
+                filter.period(),
+                filter.includesPast() ? Integer.MAX_VALUE : 0,
+                found -> {
+                    if (filter.matches(found)) {
+                        consumer.accept(found);
                     }
                 });
-            }
-        }
-        if (filter.includesPast()) {
-            var query = PastReservations.query(machine, seats, filter.period(), lastReservationId, Integer.MAX_VALUE);
-            machine.history().summarize(query, past -> {
-                if (filter.matches(past) && !liveIds.get(past.id())) {
-                    consumer.accept(past);
-                }
-            });
-        }
     }
 
     /** Returns the reservation of a match, or empty if it has been deleted since. */
     Optional<Reservation> read(ReservationSummary match) {
-        return liveIds.get(match.id())
-                ? timetable.seat(new SeatId(match.seat())).orElseThrow().reservationsDuring(match.slot()).stream()
-                        .findFirst()
-                : machine.readPastReservation(new ReservationId(match.id()));
+        return snapshot.read(match);
     }
 }

@@ -18,29 +18,34 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.IdTable;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.administration.RuleConflicts;
 import dlsms.core.rules.administration.RuleTrial;
+import dlsms.core.statemachine.LibraryMachine;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.FailureException;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.PastReservations;
+import dlsms.service.NewestReservations;
+import dlsms.service.ReservationSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Simulates what proposed booking rules would have changed in recent weeks. Thread-safe. */
@@ -52,7 +57,7 @@ public final class RuleTrials {
     /** The default number of past days that a trial covers. */
     private static final int DAYS_DEFAULT = 28;
 
-    /** The maximum number of past reservations that a trial replays, newest first. */
+    /** The maximum number of open reservations, and of others, that a trial replays, newest first. */
     static final int REPLAYED_RESERVATIONS_MAX = 100_000;
 
     private static final int PROPOSALS_MAX = 101;
@@ -104,7 +109,7 @@ public final class RuleTrials {
         List<LibraryCommand.SetBookingRules> validProposals =
                 proposals.stream().map(BookingSettings::validate).toList();
         Inputs.check(validateProposalCount(validProposals), validateDays(days));
-        TrialInput input = gateway.read(call, TrialInput::of);
+        TrialInput input = gateway.read(call, state -> TrialInput.of(gateway.machine(), state));
         return Blocking.compute(() -> run(call, input, validProposals, days));
     }
 
@@ -130,25 +135,23 @@ public final class RuleTrials {
      * The parts of the state that a trial needs.
      *
      * @param places the booking rules and opening hours of all places
-     * @param lastReservationId the newest reservation's number
      */
     private record TrialInput(
-            List<User> users, Timetable seats, List<PlaceRecord> places, Level level, int lastReservationId) {
+            IdTable<User> users, ReservationSnapshot reservations, List<PlaceRecord> places, Level level) {
 
-        static TrialInput of(LibraryState state) {
+        static TrialInput of(LibraryMachine machine, LibraryState state) {
             return new TrialInput(
-                    List.copyOf(state.users()),
-                    state.timetable(),
+                    state.users(),
+                    ReservationSnapshot.of(machine, state),
                     Stream.<PlaceRecord>concat(state.rules().all().stream(), state.calendars().all().stream())
                             .toList(),
-                    state.level(),
-                    state.lastIds().reservation());
+                    state.level());
         }
     }
 
     private Trial run(Call call, TrialInput input, List<LibraryCommand.SetBookingRules> proposals, int days) {
-        LibraryState state = buildStateForReplay(input);
-        LibraryState baseline = buildStateForReplay(input);
+        LibraryState state = buildStateWithoutUsers(input);
+        LibraryState baseline = buildStateWithoutUsers(input);
         var rules = new LibraryRules(gateway.machine().policy());
         Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_DEFAULT : days));
         List<BookingRules> tried = new ArrayList<>();
@@ -187,8 +190,28 @@ public final class RuleTrials {
             Inputs.check(Inputs.checkBranchAccess(call, each.scope().branch()));
         }
         var comparison = new RuleComparison(
-                baseline, state, tried, List.copyOf(untried), findConflicts(input, proposals), desksReached);
-        return replay(comparison, reservationsSince(input, since), since);
+                baseline,
+                state,
+                tried,
+                List.copyOf(untried),
+                findConflicts(input, proposals),
+                desksReached,
+                gateway.read(call.withLocalRead(), current -> current.accounts().groupsWithoutMembers(tried)));
+        // Where meetings count towards their guests' limits, a host anywhere can make a difference.
+        boolean linksPeople =
+                Stream.of(state, baseline).anyMatch(each -> each.rules().isSet(BookingRule.LIMITS_FOR_GUESTS));
+        List<Reservation> replayed = reservationsSince(
+                input.reservations(),
+                seat -> linksPeople
+                        || tried.stream().anyMatch(each -> each.scope().contains(seat)),
+                since);
+        replayed.stream()
+                .flatMap(each -> Stream.concat(Stream.of(each.user()), each.party().confirmedGuests().stream()))
+                .distinct()
+                .flatMap(id -> input.users().get(id.value()).stream())
+                .map(RuleTrials::withoutHistory)
+                .forEach(user -> List.of(state, baseline).forEach(each -> each.restore(user)));
+        return replay(comparison, replayed, since);
     }
 
     private SortedMap<BookingRule, Integer> countDesksReached(LibraryState state, List<BookingRules> tried) {
@@ -242,18 +265,13 @@ public final class RuleTrials {
             List<BookingRules> tried,
             List<BookingRule> untried,
             List<RuleConflicts.Conflict> conflicts,
-            SortedMap<BookingRule, Integer> desksReached) {}
-
-    private LibraryState buildStateForReplay(TrialInput input) {
-        LibraryState state = buildStateWithoutUsers(input);
-        input.users().forEach(user -> state.restore(withoutHistory(user)));
-        return state;
-    }
+            SortedMap<BookingRule, Integer> desksReached,
+            List<String> emptyGroups) {}
 
     private LibraryState buildStateWithoutUsers(TrialInput input) {
         var state = new LibraryState(gateway.machine().policy());
         state.restore(input.level());
-        input.seats().seats().forEach(seat -> state.restore(seat.seat()));
+        input.reservations().timetable().seats().forEach(seat -> state.restore(seat.seat()));
         input.places().forEach(state::restore);
         return state;
     }
@@ -304,25 +322,29 @@ public final class RuleTrials {
         return new User(user.id(), user.studentId(), "", "", user.role(), user.created(), details);
     }
 
-    /** Returns the stays reserved since the given time, in order of creation. */
-    private List<Reservation> reservationsSince(TrialInput input, Instant since) {
-        var found = new TreeMap<Integer, Reservation>();
-        input.seats().seats().stream()
-                .flatMap(seat -> seat.reservationsEndingAfter(Instant.EPOCH, Integer.MAX_VALUE).stream())
-                .filter(each -> !each.created().isBefore(since))
-                .forEach(each -> found.put(each.number(), each));
-        PastReservations.scan(gateway.machine(), input.lastReservationId(), REPLAYED_RESERVATIONS_MAX, batch -> {
-            batch.stream()
-                    .map(Reservation::asCountedInReports)
-                    .filter(RuleTrial::isReplayable)
-                    .filter(each -> !each.created().isBefore(since))
-                    .forEach(each -> found.putIfAbsent(each.number(), each));
-            return batch.stream().anyMatch(each -> each.wasNumberedBefore(since));
+    /**
+     * Returns the stays reserved since the given time, in order of creation. It takes only the people who have used an
+     * affected seat, but also their stays elsewhere, which count towards their limits.
+     */
+    private static List<Reservation> reservationsSince(
+            ReservationSnapshot snapshot, Predicate<Seat> isAffected, Instant since) {
+        var period = new Slot(since.minus(Duration.ofDays(1)), Instant.MAX);
+        var people = new BitSet();
+        snapshot.search(isAffected, period, found -> people.set(found.user()));
+        var open = new NewestReservations(REPLAYED_RESERVATIONS_MAX);
+        var finished = new NewestReservations(REPLAYED_RESERVATIONS_MAX);
+        snapshot.search(_ -> true, period, found -> {
+            if (people.get(found.user())) {
+                (found.status().isOpen() ? open : finished).add(found);
+            }
         });
-        return found.values().stream()
+        return Stream.of(open, finished)
+                .flatMap(newest -> newest.read(snapshot, 0).stream())
+                .map(Reservation::asCountedInReports)
+                .filter(each -> RuleTrial.isReplayable(each) && !each.created().isBefore(since))
                 .filter(each -> !each.isContinued() && !each.isAnonymous())
                 .map(RuleTrial::asWholeStay)
-                .sorted(Comparator.comparing(Reservation::created))
+                .sorted(Comparator.comparing(Reservation::created).thenComparing(Reservation::id))
                 .toList();
     }
 
@@ -355,7 +377,7 @@ public final class RuleTrials {
                 comparison.untried(),
                 comparison.conflicts(),
                 comparison.desksReached(),
-                comparison.after().accounts().groupsWithoutMembers(comparison.tried()));
+                comparison.emptyGroups());
     }
 
     /** Returns whether the proposed rules apply to the reservation. */

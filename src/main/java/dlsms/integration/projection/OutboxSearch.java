@@ -35,9 +35,11 @@ public final class OutboxSearch {
     private static final long CHUNK_BYTES = 128 << 10;
 
     private final Outbox outbox;
+    private final OutboxUserIndex userIndex;
 
     public OutboxSearch(Outbox outbox) {
         this.outbox = outbox;
+        this.userIndex = new OutboxUserIndex(outbox);
     }
 
     /** Returns the time of the oldest retained event, or empty if no event has been deleted yet. */
@@ -58,22 +60,33 @@ public final class OutboxSearch {
         long lastDroppedIndex = outbox.completeAfter();
         long newestIndex = Math.min(
                 appliedIndex, query.before().map(AuditQuery.RowPosition::index).orElse(appliedIndex));
-        return readNewestFirst(lastDroppedIndex, lastIndexBefore(query.until(), lastDroppedIndex, newestIndex))
+        long lastIndex = lastIndexBefore(query.until(), lastDroppedIndex, newestIndex);
+        return query.user()
+                .map(user -> readMentions(user, lastIndex))
+                .orElseGet(() -> readNewestFirst(lastDroppedIndex, lastIndex))
                 .takeWhile(entry -> !entry.stamp().isBefore(query.from()))
                 .flatMap(entry -> matchingRows(entry, query, isErased).reversed().stream())
                 .limit(query.rowsMax())
                 .toList();
     }
 
-    /** Returns the audit rows about a user, from the newest {@code entriesMax} log entries. */
-    public PersonalAuditRow.Rows findByUser(UserId user, long appliedIndex, int entriesMax, int rowsMax) {
-        long lastDroppedIndex = outbox.completeAfter();
-        long oldestIndex = Math.max(lastDroppedIndex, appliedIndex - entriesMax);
-        List<PersonalAuditRow> rows = readNewestFirst(oldestIndex, appliedIndex)
+    /** Returns the newest audit rows about a user. */
+    public PersonalAuditRow.Rows findByUser(UserId user, int rowsMax) {
+        List<PersonalAuditRow> rows = readMentions(user.value(), Long.MAX_VALUE)
                 .flatMap(entry -> PersonalAuditRow.of(entry, user).reversed().stream())
                 .limit(rowsMax + 1L)
                 .toList();
-        return PersonalAuditRow.Rows.of(rows, rowsMax, oldestIndex == lastDroppedIndex);
+        return PersonalAuditRow.Rows.of(rows, rowsMax);
+    }
+
+    /** Returns the entries up to {@code lastIndex} that may be about the user, newest first. They are read lazily. */
+    private Stream<OutboxEntry> readMentions(int user, long lastIndex) {
+        return userIndex.find(user).stream()
+                .filter(index -> index <= lastIndex)
+                .flatMap(index ->
+                        firstEntryAfter(index - 1)
+                                .filter(entry -> entry.position().index() == index)
+                                .stream());
     }
 
     /** Finds the last index before a time by binary search, which works because time stamps increase with the index. */

@@ -6,7 +6,6 @@ import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Actor;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
-import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import java.sql.ResultSet;
@@ -92,9 +91,8 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
     public record Rows(List<PersonalAuditRow> rows, boolean isComplete) {
 
         /** @param matchingRows the matching rows, of which only the first {@code rowsMax} are kept */
-        static Rows of(List<PersonalAuditRow> matchingRows, int rowsMax, boolean isScanComplete) {
-            return new Rows(
-                    matchingRows.stream().limit(rowsMax).toList(), isScanComplete && matchingRows.size() <= rowsMax);
+        static Rows of(List<PersonalAuditRow> matchingRows, int rowsMax) {
+            return new Rows(matchingRows.stream().limit(rowsMax).toList(), matchingRows.size() <= rowsMax);
         }
     }
 
@@ -112,7 +110,7 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
                 .bind("rows", rowsMax + 1)
                 .map((row, context) -> of(row, user))
                 .list();
-        return Rows.of(matchingRows, rowsMax, true);
+        return Rows.of(matchingRows, rowsMax);
     }
 
     private static PersonalAuditRow of(ResultSet row, UserId user) throws SQLException {
@@ -138,9 +136,7 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
     }
 
     private static boolean isAboutUser(LibraryEvent event, UserId user) {
-        return OutboxSearch.affectedUserIds(event).anyMatch(number -> number == user.value())
-                || event.recordChange().map(LibraryEvent.Changed::record).orElse(null) instanceof Reservation room
-                        && room.party().findGuest(user).isPresent();
+        return OutboxUserIndex.ownersAndGuests(event).anyMatch(number -> number == user.value());
     }
 
     private static Optional<String> waitlistMessage(LibraryEvent event) {

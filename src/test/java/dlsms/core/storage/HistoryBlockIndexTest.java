@@ -3,14 +3,18 @@ package dlsms.core.storage;
 import static dlsms.core.storage.LibraryRecordsContract.reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.Guest;
 import dlsms.core.model.HistoryQuery;
+import dlsms.core.model.Party;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -94,6 +98,28 @@ class HistoryBlockIndexTest {
 
         assertThat(index.search(this::read, query, _ -> {})).isTrue();
         assertThat(blocksRead).containsExactly(4_000);
+    }
+
+    @Test
+    void invitationsAreFoundInAllBlocksAndFollowTheWrites() {
+        var guest = new UserId(77);
+        duringRead = () -> index.add(withGuest(1_500, guest));
+        assertThat(index.findInvitations(this::read, guest, 4_999)).containsExactly(new ReservationId(1_500));
+        blocksRead.clear();
+
+        index.add(withGuest(4_200, guest));
+        index.add(withGuest(4_200, guest));
+        index.add(withGuest(4_300, new UserId(78)));
+
+        assertThat(index.findInvitations(this::read, guest, 4_999))
+                .containsExactly(new ReservationId(4_200), new ReservationId(1_500));
+        assertThat(blocksRead).isEmpty();
+    }
+
+    private static Reservation withGuest(int number, UserId guest) {
+        Reservation plain = reservation(number);
+        var party = new Party(2, List.of(Guest.invited(guest, false)), 0, Optional.empty(), Optional.empty(), false);
+        return plain.with(plain.details().with(party));
     }
 
     private static ReservationSummary summary(int number) {

@@ -223,6 +223,15 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     }
 
     @Override
+    public List<Reservation> invitationsOf(UserId guest, int newestId, int max) {
+        return past.values().stream()
+                .filter(each -> each.party().findGuest(guest).isPresent())
+                .sorted(Comparator.comparing(Reservation::id).reversed())
+                .limit(max)
+                .toList();
+    }
+
+    @Override
     public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
         return totals.toList().stream()
                 .filter(each -> each.area().branch().equals(branch))

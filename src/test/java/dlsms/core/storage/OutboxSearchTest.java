@@ -2,7 +2,9 @@ package dlsms.core.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
 import dlsms.core.rules.AllocatedBytes;
 import dlsms.engine.raft.NodeId;
 import dlsms.integration.projection.AuditQuery;
@@ -28,6 +30,7 @@ class OutboxSearchTest {
     private static final int LARGE_BYTES = 50_000;
 
     private RocksDatabase database;
+    private LibraryStore records;
     private OutboxSearch search;
 
     /** Gives every second log entry an event. The large events are as large as those of an import. */
@@ -35,7 +38,7 @@ class OutboxSearchTest {
     void fill(@TempDir Path folder) {
         database = new RocksDatabase(folder, new NodeId("n1"));
         search = new OutboxSearch(new Outbox(database));
-        var records = new LibraryStore(database);
+        records = new LibraryStore(database);
         for (long number = 1; number <= ENTRIES; number++) {
             var event =
                     new LibraryEvent.OperationExecuted("x".repeat(number <= SMALL_ENTRIES ? 1 : LARGE_BYTES), "done");
@@ -72,6 +75,18 @@ class OutboxSearchTest {
     @Test
     void searchWithASmallLimitReadsFewEntries() {
         assertThat(bytesToFind(2 * ENTRIES, 1)).isLessThan(bytesToFind(2 * ENTRIES, ENTRIES) / 20);
+    }
+
+    @Test
+    void searchForAUserReadsOnlyNewEntriesAndTheirOwn() {
+        Reservation own = LibraryRecordsContract.reservation(5);
+        assertThat(search.findByUser(own.user(), 10).rows()).isEmpty();
+        records.write(LibraryRecordsContract.change(
+                2 * ENTRIES + 1, List.of(LibraryEvent.Changed.added(Cause.RESERVED, own))));
+
+        assertThat(search.findByUser(own.user(), 10).rows()).hasSize(1);
+        assertThat(AllocatedBytes.of(() -> search.findByUser(own.user(), 10)))
+                .isLessThan(bytesToFind(2 * ENTRIES, ENTRIES) / 20);
     }
 
     private List<Long> indexesBefore(long index, int rowsMax) {

@@ -59,7 +59,7 @@ class ReportsTest {
     private static BranchReport report(Slot period, Instant now, List<Seat> seats) {
         Calendars calendars = Calendars.NONE.with(new OpeningHours(1, Scope.ALL, Optional.of(ZONE), HOURS));
         var history = new BranchHistory(new BranchHistory.Present("Main", 1, calendars, true), subject -> List.of());
-        return new BranchReport(period, now, seats, List.of(), history);
+        return new BranchReport(period, now, seats, _ -> Optional.empty(), history);
     }
 
     private static Seat seat(int id, boolean closed) {

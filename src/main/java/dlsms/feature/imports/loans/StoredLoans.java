@@ -8,9 +8,9 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.IdTable;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.PlaceDirectory;
-import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.table.DayRangeCells;
 import dlsms.feature.imports.table.PeopleColumns;
@@ -31,15 +31,13 @@ final class StoredLoans {
 
     private final StateCopy stateCopy;
     private final Map<Integer, List<Loan>> loansByPlace;
-    private final Map<UserId, String> studentIds;
-    private final Map<SeatId, Seat> seats;
 
     /** A copy of the records, which can be indexed outside the main loop. */
     record StateCopy(
             List<LoanPlace> places,
             List<Loan> loans,
-            List<User> users,
-            List<Seat> seats,
+            IdTable<User> users,
+            IdTable<Seat> seats,
             PlaceDirectory directory,
             Calendars calendars,
             Instant now) {
@@ -48,8 +46,8 @@ final class StoredLoans {
             return new StateCopy(
                     List.copyOf(state.loans().places()),
                     List.copyOf(state.loans().loans()),
-                    List.copyOf(state.users()),
-                    List.copyOf(state.seats()),
+                    state.users(),
+                    state.seats(),
                     state.places().directory(),
                     state.calendars(),
                     now);
@@ -62,13 +60,21 @@ final class StoredLoans {
 
     StoredLoans(StateCopy stateCopy) {
         this.stateCopy = stateCopy;
-        this.studentIds = stateCopy.users().stream()
-                .filter(user -> !user.isErased())
-                .collect(Collectors.toMap(User::id, User::studentId));
         this.loansByPlace = stateCopy.loans().stream()
-                .filter(loan -> studentIds.containsKey(loan.user()))
+                .filter(loan -> studentId(loan.user()).isPresent())
                 .collect(Collectors.groupingBy(Loan::place));
-        this.seats = stateCopy.seats().stream().collect(Collectors.toMap(Seat::id, seat -> seat));
+    }
+
+    private Optional<String> studentId(UserId id) {
+        return stateCopy
+                .users()
+                .get(id.value())
+                .filter(user -> !user.isErased())
+                .map(User::studentId);
+    }
+
+    private Optional<Seat> seatOf(LoanPlace place) {
+        return place.seat().flatMap(id -> stateCopy.seats().get(id.value()));
     }
 
     /** Returns the place's loans whose holders have an account. */
@@ -78,12 +84,12 @@ final class StoredLoans {
 
     /** Returns the place's label. A seat's label may have changed since it became a loan place. */
     String label(LoanPlace place) {
-        return place.seat().map(seats::get).map(Seat::displayName).orElse(place.label());
+        return seatOf(place).map(Seat::displayName).orElse(place.label());
     }
 
     /** Returns the place's area. A seat may have moved since it became a loan place. */
     Scope area(LoanPlace place) {
-        return place.seat().map(seats::get).map(Scope::of).orElse(new Scope(place.branch(), place.area()));
+        return seatOf(place).map(Scope::of).orElse(new Scope(place.branch(), place.area()));
     }
 
     String title(LoanPlace place) {
@@ -107,7 +113,7 @@ final class StoredLoans {
         fields.put(LoanColumns.KIND.name(), LoanColumns.cellText(place.kind()));
         fields.put(LoanColumns.OUT_OF_ORDER.name(), place.outOfOrder() ? "yes" : "no");
         loan.ifPresent(row -> {
-            fields.put(PeopleColumns.STUDENT_ID.name(), studentIds.get(row.user()));
+            fields.put(PeopleColumns.STUDENT_ID.name(), studentId(row.user()).orElseThrow());
             fields.put(DayRangeCells.FIRST_DAY.name(), row.days().first().toString());
             fields.put(DayRangeCells.LAST_DAY.name(), row.days().last().toString());
             fields.put(LoanColumns.EXTENSION.name(), Integer.toString(row.extensionDays()));

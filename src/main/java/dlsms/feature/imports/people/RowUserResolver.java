@@ -14,6 +14,7 @@ import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.MangledNumbers;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,14 +30,15 @@ public final class RowUserResolver {
     private final Map<String, List<User>> byCard;
     private final CellReader cells;
 
-    public RowUserResolver(List<User> users, UserSeatResolver idResolver, CellReader cells) {
+    public RowUserResolver(Collection<User> users, UserSeatResolver idResolver, CellReader cells) {
         this.idResolver = idResolver;
         this.byEmail = index(users, ProfileField.EMAIL, TypedText::comparisonKey);
         this.byCard = index(users, ProfileField.CARD, CardNumber::key);
         this.cells = cells;
     }
 
-    private static Map<String, List<User>> index(List<User> users, ProfileField field, UnaryOperator<String> key) {
+    private static Map<String, List<User>> index(
+            Collection<User> users, ProfileField field, UnaryOperator<String> key) {
         return users.stream()
                 .filter(user -> !user.details().profile().get(field).isEmpty())
                 .collect(Collectors.groupingBy(

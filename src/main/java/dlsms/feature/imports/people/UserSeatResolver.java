@@ -11,6 +11,7 @@ import dlsms.feature.imports.table.PlaceCells;
 import dlsms.feature.imports.table.SeatColumns;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class UserSeatResolver {
     private final PlaceDirectory places;
     private final CellReader cells;
 
-    public UserSeatResolver(List<User> users, List<Seat> seats, PlaceDirectory places, CellReader cells) {
+    public UserSeatResolver(Collection<User> users, Collection<Seat> seats, PlaceDirectory places, CellReader cells) {
         this.users = users.stream()
                 .filter(user -> !user.isErased())
                 .collect(Collectors.toMap(

@@ -5,15 +5,13 @@ import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.User;
 import dlsms.core.model.command.ImportReservations.Extras;
 import dlsms.core.model.command.ImportReservations.Row;
+import dlsms.core.model.state.IdTable;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Converts reservations to the rows of an export. An import uses the same conversion to recognize reservations that
@@ -26,16 +24,19 @@ final class ExportedRows {
 
     private static final Pattern EXPORTED_ID = Pattern.compile("r[0-9]+-[0-9a-z]{1,4}");
 
-    private final Map<UserId, String> studentIds;
+    private final IdTable<User> users;
 
-    ExportedRows(List<User> users) {
-        this.studentIds =
-                users.stream().filter(user -> !user.isErased()).collect(Collectors.toMap(User::id, User::studentId));
+    ExportedRows(IdTable<User> users) {
+        this.users = users;
     }
 
     /** Returns an empty string for anonymized reservations and erased accounts. */
-    String studentId(UserId user) {
-        return studentIds.getOrDefault(user, "");
+    String studentId(UserId id) {
+        return findAccount(id).map(User::studentId).orElse("");
+    }
+
+    private Optional<User> findAccount(UserId id) {
+        return users.get(id.value()).filter(user -> !user.isErased());
     }
 
     Row toRow(Reservation reservation) {
@@ -46,7 +47,7 @@ final class ExportedRows {
         UnaryOperator<Instant> capAtEnd =
                 time -> time.isAfter(row.slot().end()) ? row.slot().end() : time;
         return new Row(
-                studentIds.containsKey(row.user()) ? row.user() : Reservation.ANONYMOUS_USER,
+                findAccount(row.user()).isPresent() ? row.user() : Reservation.ANONYMOUS_USER,
                 row.seat(),
                 row.slot(),
                 row.status().isOpen() ? Status.CONFIRMED : row.status(),

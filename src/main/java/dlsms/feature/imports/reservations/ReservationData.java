@@ -4,17 +4,20 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.IdTable;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.state.Retention;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.service.PastReservations;
+import dlsms.service.ReservationSnapshot;
 import java.time.Instant;
 import java.util.BitSet;
-import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -23,7 +26,7 @@ import java.util.function.Consumer;
  * @param lastReservationId the newest reservation's number
  */
 record ReservationData(
-        List<User> users,
+        IdTable<User> users,
         Timetable seats,
         PlaceDirectory places,
         Calendars calendars,
@@ -32,7 +35,7 @@ record ReservationData(
 
     static ReservationData of(LibraryState state) {
         return new ReservationData(
-                List.copyOf(state.users()),
+                state.users(),
                 state.timetable(),
                 state.places().directory(),
                 state.calendars(),
@@ -59,6 +62,16 @@ record ReservationData(
                 .isPresent();
     }
 
+    /** Calls {@code receiver} once for each reservation in the branches that ends after {@code from}. */
+    void search(LibraryMachine machine, Set<String> branches, Instant from, Consumer<Reservation> receiver) {
+        var snapshot = new ReservationSnapshot(machine, seats, lastReservationId);
+        snapshot.search(
+                seat -> branches.contains(seat.branch()), new Slot(from.minusSeconds(1), Instant.MAX), found -> {
+                    ImportJob.checkCancelled();
+                    snapshot.read(found).ifPresent(receiver);
+                });
+    }
+
     /**
      * Calls {@code receiver} once for each reservation that ends after {@code from}. Reservations that end earlier may
      * be included too. Reads from disk.
@@ -77,6 +90,6 @@ record ReservationData(
         seats.seats()
                 .forEach(seat -> seat.reservationsEndingAfter(Instant.EPOCH, Integer.MAX_VALUE)
                         .forEach(acceptOnce));
-        PastReservations.forEachSince(machine, from, lastReservationId, Integer.MAX_VALUE, acceptOnce);
+        PastReservations.forEachSince(machine, from, lastReservationId, acceptOnce);
     }
 }

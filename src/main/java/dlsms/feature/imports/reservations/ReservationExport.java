@@ -8,8 +8,10 @@ import dlsms.core.model.command.ImportReservations.Row;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TypedText;
 import dlsms.core.statemachine.LibraryMachine;
+import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.PeopleColumns;
 import dlsms.feature.imports.table.SeatColumns;
 import dlsms.feature.imports.table.Upload;
@@ -19,14 +21,15 @@ import dlsms.integration.sheet.limits.ImportableSize;
 import dlsms.service.Failure;
 import dlsms.service.FailureException;
 import dlsms.service.Inputs;
+import dlsms.service.ReservationSnapshot;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +81,8 @@ public final class ReservationExport {
     private final ReservationData data;
     private final Days days;
     private final ExportedRows rowConverter;
+    private final Map<String, List<Seat>> seatsByLabel;
+    private final Map<Scope, List<String>> areaKeys = new HashMap<>();
     private final Map<SeatId, Place> seatDescriptions = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
     private final ImportableSize size = new ImportableSize();
@@ -94,6 +99,17 @@ public final class ReservationExport {
             Inputs.check(Inputs.require(!from.isAfter(until), "first_day", "first_day is after last_day"));
             return new Days(from, until);
         }
+
+        boolean contains(LocalDate day) {
+            return !day.isBefore(first) && !day.isAfter(last);
+        }
+
+        /** Returns a period that includes the days in every time zone. */
+        Slot inAnyZone() {
+            return new Slot(
+                    first.atStartOfDay().toInstant(ZoneOffset.MAX).minusSeconds(1),
+                    last.atTime(LocalTime.MAX).toInstant(ZoneOffset.MIN));
+        }
     }
 
     /**
@@ -106,27 +122,39 @@ public final class ReservationExport {
         this.data = data;
         this.days = days;
         this.rowConverter = new ExportedRows(data.users());
-        data.seats().seats().stream()
+        this.seatsByLabel = data.seats().seats().stream()
                 .map(SeatSchedule::seat)
-                .collect(Collectors.groupingBy(seat -> Stream.of(seat.branch(), seat.area(), seat.label())
-                        .map(TypedText::comparisonKey)
-                        .toList()))
-                .values()
-                .forEach(this::addSeats);
+                .collect(Collectors.groupingBy(seat -> TypedText.comparisonKey(seat.label())));
     }
 
-    private void addSeats(List<Seat> sameLabelSeats) {
-        for (Seat seat : sameLabelSeats) {
-            boolean needsNumber = seat.label().isEmpty() || sameLabelSeats.size() > 1;
+    private Place placeOf(SeatId id) {
+        return seatDescriptions.computeIfAbsent(id, _ -> {
+            Seat seat = data.seats().seat(id).orElseThrow().seat();
+            boolean needsNumber = seat.label().isEmpty()
+                    || seatsByLabel.get(TypedText.comparisonKey(seat.label())).stream()
+                            .anyMatch(other ->
+                                    !other.id().equals(id) && areaKey(other).equals(areaKey(seat)));
             ZoneId zone = ZoneId.of(data.calendars().at(seat).zone().zone());
-            seatDescriptions.put(seat.id(), new Place(seat, zone, needsNumber ? Integer.toString(seat.number()) : ""));
-        }
+            return new Place(seat, zone, needsNumber ? Integer.toString(seat.number()) : "");
+        });
+    }
+
+    private List<String> areaKey(Seat seat) {
+        return areaKeys.computeIfAbsent(
+                Scope.of(seat),
+                _ -> List.of(TypedText.comparisonKey(seat.branch()), TypedText.comparisonKey(seat.area())));
     }
 
     /** @param asExcel true for an Excel workbook, false for CSV */
     byte[] writeFile(LibraryMachine machine, boolean asExcel) {
-        LocalDate first = Collections.max(List.of(days.first(), LocalDate.EPOCH));
-        data.scan(machine, first.atStartOfDay(ZoneOffset.MAX).toInstant(), this::add);
+        var snapshot = new ReservationSnapshot(machine, data.seats(), data.lastReservationId());
+        snapshot.search(_ -> true, days.inAnyZone(), found -> {
+            ImportJob.checkCancelled();
+            Place place = placeOf(new SeatId(found.seat()));
+            if (days.contains(LocalDate.ofInstant(found.slot().start(), place.zone()))) {
+                snapshot.read(found).ifPresent(reservation -> add(reservation, place));
+            }
+        });
         lines.sort(Comparator.comparing(Line::row, ROW_ORDER));
         byte[] file = SheetWriter.write(
                 Stream.concat(Stream.of(HEADER), lines.stream().map(this::cells))::iterator, asExcel);
@@ -137,25 +165,20 @@ public final class ReservationExport {
         return file;
     }
 
-    private void add(Reservation reservation) {
-        Place seatInfo = seatDescriptions.get(reservation.seat());
-        LocalDate day = LocalDate.ofInstant(reservation.slot().start(), seatInfo.zone());
-        if (!day.isBefore(days.first()) && !day.isAfter(days.last())) {
-            var row = ReservationRow.of(
-                    0,
-                    rowConverter.toRow(reservation),
-                    rowConverter.studentId(reservation.user()),
-                    seatInfo.seat(),
-                    seatInfo.zone(),
-                    true,
-                    true);
-            var line =
-                    new Line(row, row.isAnonymous() ? "" : reservation.details().roomAnswer());
-            size.add(cells(line)).ifPresent(why -> {
-                throw tooLargeError(why);
-            });
-            lines.add(line);
-        }
+    private void add(Reservation reservation, Place place) {
+        var row = ReservationRow.of(
+                0,
+                rowConverter.toRow(reservation),
+                rowConverter.studentId(reservation.user()),
+                place.seat(),
+                place.zone(),
+                true,
+                true);
+        var line = new Line(row, row.isAnonymous() ? "" : reservation.details().roomAnswer());
+        size.add(cells(line)).ifPresent(why -> {
+            throw tooLargeError(why);
+        });
+        lines.add(line);
     }
 
     private static FailureException tooLargeError(String why) {

@@ -6,6 +6,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.value.TypedText;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.text.CellText;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,9 +51,9 @@ public record RemarkRows(Set<Integer> dataRows, List<ImportReport.Conflict> warn
     }
 
     private static Stream<String> readNames(ImportJob job) {
-        List<Seat> seats = job.read(state -> List.copyOf(state.seats()));
+        Collection<Seat> seats = job.read(state -> state.seats());
         List<LoanPlace> places = job.read(state -> List.copyOf(state.loans().places()));
-        List<User> users = job.read(state -> List.copyOf(state.users()));
+        Collection<User> users = job.read(state -> state.users());
         return Stream.of(
                         job.places().allNames(),
                         seats.stream().map(Seat::label),

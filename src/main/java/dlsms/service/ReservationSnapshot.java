@@ -1,0 +1,76 @@
+package dlsms.service;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.statemachine.LibraryMachine;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Searches all reservations: the live ones in a snapshot of the state, and the past ones in the history's index. A
+ * search yields summaries, so that only the wanted reservations are read. Don't search on the main loop. Thread-safe.
+ *
+ * @param lastId the newest reservation's number
+ */
+public record ReservationSnapshot(LibraryMachine machine, Timetable timetable, int lastId) {
+
+    /** The period that every reservation overlaps. */
+    public static final Slot ALWAYS = new Slot(Instant.EPOCH, Instant.MAX);
+
+    /** Must be called on the main loop's thread. */
+    public static ReservationSnapshot of(LibraryMachine machine, LibraryState state) {
+        return new ReservationSnapshot(
+                machine, state.timetable(), state.lastIds().reservation());
+    }
+
+    /** Passes each reservation of these seats that overlaps the period to the consumer once, in no particular order. */
+    public void search(Predicate<Seat> isWanted, Slot period, Consumer<ReservationSummary> consumer) {
+        search(isWanted, period, Integer.MAX_VALUE, consumer);
+    }
+
+    /** @param pastMax roughly how many of the newest past reservations to search; 0 for none */
+    public void search(Predicate<Seat> isWanted, Slot period, int pastMax, Consumer<ReservationSummary> consumer) {
+        // A reservation that ends during the search is also in the history. The version in the snapshot counts.
+        var liveIds = new BitSet();
+        Set<SeatId> seats = new HashSet<>();
+        for (SeatSchedule schedule : timetable.seats()) {
+            if (isWanted.test(schedule.seat())) {
+                seats.add(schedule.seat().id());
+                schedule.summarize(period, live -> {
+                    liveIds.set(live.id());
+                    consumer.accept(live);
+                });
+            }
+        }
+        if (pastMax > 0) {
+            machine.history().summarize(PastReservations.query(machine, seats, period, lastId, pastMax), past -> {
+                if (!liveIds.get(past.id())) {
+                    consumer.accept(past);
+                }
+            });
+        }
+    }
+
+    /** Returns the reservation that a search has found, or empty if it has been deleted since. */
+    public Optional<Reservation> read(ReservationSummary found) {
+        for (Reservation live :
+                timetable.seat(new SeatId(found.seat())).orElseThrow().reservationsDuring(found.slot())) {
+            if (live.number() == found.id()) {
+                return Optional.of(live);
+            }
+        }
+        return machine.readPastReservation(new ReservationId(found.id()));
+    }
+}
