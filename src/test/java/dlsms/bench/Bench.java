@@ -41,8 +41,8 @@ public final class Bench implements Callable<Integer> {
             names = "--workload",
             split = ",",
             description = "reserve, reserve-once, contend, read-linearizable, read-stale, read-area, mixed, students, "
-                    + "students-ruled, rush, morning (reserve,read-linearizable; --quick: all but students and "
-                    + "morning)")
+                    + "students-ruled, rush, morning, calls (reserve,read-linearizable; --quick: all but students, "
+                    + "morning and calls)")
     private List<String> workloads = List.of();
 
     @Option(
@@ -62,6 +62,9 @@ public final class Bench implements Callable<Integer> {
 
     @Mixin
     private Morning morning;
+
+    @Mixin
+    private EveryCall calls;
 
     @Mixin
     private RushOptions rush;
@@ -110,6 +113,11 @@ public final class Bench implements Callable<Integer> {
             morning.run(against.versions(nodeOptions), measure.quick(), report);
             return finish(report);
         }
+        if (workloads.contains(EveryCall.NAME)) {
+            var report = new Report("bench", spec);
+            calls.run(nodeOptions, measure.quick(), report);
+            return finish(report);
+        }
         try (var connections = connections();
                 var servers = servers(connections)) {
             servers.renice(niceness);
@@ -152,14 +160,16 @@ public final class Bench implements Callable<Integer> {
 
     private void check() {
         measure.check();
-        morning.check(workloads, spec);
+        checkOwnOptions(Morning.NAME, "--against", "--against-plain");
+        checkOwnOptions(EveryCall.NAME);
+        morning.check();
         rush.check();
         onlookers.check();
         against.check(selectedWorkloads());
         restarts.check(isPlain());
         var known = new ArrayList<>(LibraryWorkloads.NAMES);
         known.addAll(LibraryWorkloads.STUDENTS);
-        known.addAll(List.of(RUSH, Morning.NAME));
+        known.addAll(List.of(RUSH, Morning.NAME, EveryCall.NAME));
         for (var each : workloads) {
             if (!known.contains(each)) {
                 throw new IllegalArgumentException("--workload is one of " + known + ", not " + each);
@@ -175,6 +185,24 @@ public final class Bench implements Callable<Integer> {
             }
         }
         checkCombinations();
+    }
+
+    /** Checks the options of a workload that runs alone, and has a mixin of its name. */
+    private void checkOwnOptions(String workload, String... sharedOptions) {
+        boolean isWanted = workloads.contains(workload);
+        if (isWanted && workloads.size() > 1) {
+            throw new IllegalArgumentException("the workload " + workload + " can't be combined with others");
+        }
+        var shared = new ArrayList<>(List.of("--workload", "--node-option", "--quick", "--json"));
+        shared.addAll(List.of(sharedOptions));
+        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+            String name = option.longestName();
+            boolean isOwn = spec.mixins().get(workload).optionsMap().containsKey(name);
+            if (isOwn != isWanted && !shared.contains(name)) {
+                throw new IllegalArgumentException(
+                        name + (isOwn ? " needs" : " doesn't apply to") + " --workload " + workload);
+            }
+        }
     }
 
     /** Returns whether this run measures only its own nodes, directly, with one steady workload at a time. */

@@ -8,6 +8,8 @@ final class HelpTexts {
             Workloads:
               morning            students open the page and tap for a seat, through nginx
                                  with TLS. It has its own options and its own table
+              calls              every method over HTTP and gRPC, and the librarians'
+                                 commands, on one node. It has its own options and table
               reserve            an hour that nobody else wants
               reserve-once       the same with a request id
               contend            ten calls for each hour of 50 seats: nine of ten get a

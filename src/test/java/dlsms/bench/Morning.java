@@ -15,16 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The morning workload: its options, and the order in which versions and rounds are played. Not thread-safe. */
 final class Morning {
     static final String NAME = "morning";
-
-    /** The options of {@link Bench} that apply to this workload too. */
-    private static final List<String> SHARED_OPTIONS =
-            List.of("--workload", "--against", "--against-plain", "--node-option", "--quick", "--json");
 
     private static final int NODES_MAX = 5;
     private static final int DEFAULT_STUDENTS = 2_000;
@@ -70,17 +65,8 @@ final class Morning {
 
     private final List<Map<String, Object>> results = new ArrayList<>();
 
-    /** @throws IllegalArgumentException if an option is out of range, or would have no effect */
-    void check(List<String> workloads, CommandSpec spec) {
-        boolean isWanted = workloads.contains(NAME);
-        require(!isWanted || workloads.size() == 1, "the workload morning can't be combined with others");
-        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
-            String name = option.longestName();
-            boolean isOwn = spec.mixins().get(NAME).optionsMap().containsKey(name);
-            require(
-                    isOwn == isWanted || SHARED_OPTIONS.contains(name),
-                    name + (isOwn ? " needs" : " doesn't apply to") + " --workload morning");
-        }
+    /** @throws IllegalArgumentException if an option is out of range */
+    void check() {
         requireRange("--cluster-size", clusterSizes.stream(), NODES_MAX);
         requireRange("--students", students.stream(), STUDENTS_MAX);
         requireRange("--seats", seats.stream(), STUDENTS_MAX);

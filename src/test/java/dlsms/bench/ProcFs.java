@@ -1,10 +1,12 @@
 package dlsms.bench;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -114,6 +116,27 @@ final class ProcFs {
         return stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     }
 
+    /** Returns the milliseconds that each thread has run, by its id and name. It is finer than the other times. */
+    static Map<String, Double> threadMillis(long pid) {
+        var millis = new TreeMap<String, Double>();
+        try (var threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
+            for (Path thread : threads) {
+                try {
+                    millis.put(
+                            thread.getFileName() + " " + Files.readString(thread.resolve("comm")),
+                            Long.parseLong(Files.readString(thread.resolve("schedstat"))
+                                            .split(" ")[0])
+                                    / 1e6);
+                } catch (IOException ended) {
+                    // The thread has exited, so its CPU time is unknown.
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return millis;
+    }
+
     /** Returns the resident set size. */
     static double rssBytes(long pid) {
         return kib(Path.of("/proc", Long.toString(pid), "status"), "VmRSS:");
@@ -130,7 +153,7 @@ final class ProcFs {
                     .findFirst()
                     .map(line -> KIB * Long.parseLong(line.replaceAll("[^0-9]", "")))
                     .orElse(Double.NaN);
-        } catch (IOException | java.io.UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException e) {
             return Double.NaN;
         }
     }

@@ -88,7 +88,7 @@ record BranchRecords(String branch, String marker, JsonObject fields) {
     }
 
     /** Returns a request in which every field that has a sample refers to these records. */
-    JsonObject request(ApiMethodInvoker.Endpoint endpoint) {
+    JsonObject request(Endpoint endpoint) {
         var request = new JsonObject();
         for (FieldDescriptor field : endpoint.method().getInputType().getFields()) {
             // The original system's routes always act for the caller.

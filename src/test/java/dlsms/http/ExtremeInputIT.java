@@ -8,7 +8,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import dlsms.core.model.value.Role;
-import dlsms.http.ApiMethodInvoker.Endpoint;
 import dlsms.http.ApiMethodInvoker.Response;
 import dlsms.http.OpenApiSchemas.Usage;
 import dlsms.tier.Tier;
@@ -145,7 +144,7 @@ class ExtremeInputIT {
      * first, because closures and blocks cancel them.
      */
     private List<Endpoint> endpoints() {
-        return invoker.endpoints().stream()
+        return Endpoint.all().stream()
                 .filter(endpoint -> !endpoint.method().isServerStreaming())
                 .filter(endpoint -> !endpoint.method().getService().getName().equals("OperatorService"))
                 .filter(endpoint -> Stream.of("url", "endpoint")

@@ -95,7 +95,7 @@ class ExtremeInputTest {
         var request = new JsonObject();
         request.addProperty("first_day", character.repeat(100_000));
         try (var invoker = new ApiMethodInvoker(node)) {
-            var setRules = invoker.endpoints().stream()
+            var setRules = Endpoint.all().stream()
                     .filter(each -> each.route().isEmpty() && each.name().endsWith("/SetBookingRules"))
                     .findFirst()
                     .orElseThrow();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Permission;
-import dlsms.http.ApiMethodInvoker.Endpoint;
 import dlsms.http.ApiMethodInvoker.Response;
 import dlsms.service.Call;
 import dlsms.service.methods.MethodRule;
@@ -148,7 +147,7 @@ class PermissionsIT {
         List<BranchRecords> branches = List.of(
                 BranchRecords.create(node, MAIN, "Mainly"), BranchRecords.create(node, "Science Library", "Sciency"));
         List<Holder> holders = holders();
-        List<Trial> trials = transports.endpoints().stream()
+        List<Trial> trials = Endpoint.all().stream()
                 .filter(endpoint -> endpoint.rule().callers() != Callers.ANYBODY)
                 .flatMap(endpoint -> holders.stream()
                         .flatMap(holder -> branches.stream().map(records -> new Trial(endpoint, holder, records))))
@@ -207,7 +206,7 @@ class PermissionsIT {
     @Test
     void manualListsEachMethodUnderItsPermission() throws IOException {
         Map<String, List<String>> rows = new LinkedHashMap<>();
-        transports.endpoints().stream()
+        Endpoint.all().stream()
                 .filter(endpoint ->
                         endpoint.route().isEmpty() && endpoint.name().startsWith("dlsms.v1."))
                 .sorted(Comparator.comparing((Endpoint each) -> each.rule().callers() == Callers.PERMITTED)

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Fills a real node through the JSON API. An area has 200 seats, and a branch 2,000. */
-record LargeLibrary(RealNode node, String token) {
+public record LargeLibrary(RealNode node, String token) {
 
     static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
 
@@ -50,23 +50,23 @@ record LargeLibrary(RealNode node, String token) {
                 .join();
     }
 
-    JsonObject call(String route, String body) {
+    public JsonObject call(String route, String body) {
         HttpResponse<String> response = send(route, body);
         assertThat(response.statusCode()).as(response::body).isEqualTo(200);
         return JsonParser.parseString(response.body()).getAsJsonObject();
     }
 
-    HttpResponse<String> importSeats(int count) {
+    public HttpResponse<String> importSeats(int count) {
         return importRows("seats", "branch,area,label", 0, count, LargeLibrary::seat);
     }
 
-    HttpResponse<String> importAccounts(int from, int count) {
+    public HttpResponse<String> importAccounts(int from, int count) {
         return importRows(
                 "users", "student_id,name,email", from, count, "U%07d,Person Number%1$d,u%1$d@uni.example"::formatted);
     }
 
     /** Reserves the morning of every seat, day after day, from the day after tomorrow on. */
-    HttpResponse<String> importReservations(int from, int count, int seats, int accounts) {
+    public HttpResponse<String> importReservations(int from, int count, int seats, int accounts) {
         LocalDate first = LocalDate.now(ZoneOffset.UTC).plusDays(2);
         return importRows(
                 "reservations",
@@ -99,7 +99,7 @@ record LargeLibrary(RealNode node, String token) {
      *
      * @param isTaken tests the indexes of a seat and a part
      */
-    HttpResponse<String> importWholeDays(
+    public HttpResponse<String> importWholeDays(
             int seats, LocalDate firstDay, int days, BiPredicate<Integer, Integer> isTaken) {
         int[] hours = {0, 12, 17, 24};
         List<String> rows = IntStream.range(0, 3 * seats * days)
@@ -118,7 +118,7 @@ record LargeLibrary(RealNode node, String token) {
     }
 
     /** Spreads completed reservations over the past 360 days. */
-    HttpResponse<String> importHistory(int count, int seats, int accounts) {
+    public HttpResponse<String> importHistory(int count, int seats, int accounts) {
         LocalDate last = LocalDate.now(ZoneOffset.UTC).minusDays(3);
         return importRows(
                 "reservations",
@@ -130,7 +130,7 @@ record LargeLibrary(RealNode node, String token) {
     }
 
     /** Returns the arguments of {@code bin/dlsms} for a command to this node. */
-    List<String> command(String... words) {
+    public List<String> command(String... words) {
         return Stream.concat(
                         Stream.of(words),
                         Stream.of(
@@ -171,17 +171,17 @@ record LargeLibrary(RealNode node, String token) {
         return Duration.ofNanos(System.nanoTime() - start).toMillis();
     }
 
-    static void assertImported(HttpResponse<String> response) {
+    public static void assertImported(HttpResponse<String> response) {
         assertThat(response.body().contains("\"done\":true"))
                 .as(() -> "%.500s".formatted(response.body().strip()))
                 .isTrue();
     }
 
-    private static String seat(int n) {
+    public static String seat(int n) {
         return "Library" + n / 2_000 + ",Room" + n / 200 + ",D" + n;
     }
 
-    private HttpResponse<String> importRows(String kind, String titles, int from, int count, IntFunction<String> row) {
+    public HttpResponse<String> importRows(String kind, String titles, int from, int count, IntFunction<String> row) {
         String table =
                 IntStream.range(from, from + count).mapToObj(row).collect(Collectors.joining("\n", titles + "\n", ""));
         String file = Base64.getEncoder().encodeToString(table.getBytes(StandardCharsets.UTF_8));

@@ -255,7 +255,7 @@ public final class RealNode {
                 .group(1));
     }
 
-    String jcmd(String... command) {
+    public String jcmd(String... command) {
         var result = Tool.run(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                 Stream.concat(Stream.of(Long.toString(pid())), Stream.of(command))
