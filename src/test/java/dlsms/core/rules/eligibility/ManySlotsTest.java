@@ -23,7 +23,8 @@ class ManySlotsTest {
     void readingTheStateCostsTheSameForAnyNumberOfSlots() {
         Campus few = campusWith(3);
         Campus many = campusWith(96);
-        read(few); // loads the classes
+        read(few); // loads the classes, and caches the rules
+        read(many);
         long forFew = AllocatedBytes.of(() -> read(few));
 
         assertThat(AllocatedBytes.of(() -> read(many))).isLessThan(3 * forFew);
@@ -33,7 +34,7 @@ class ManySlotsTest {
     void costOfListingGrowsWithTheNumberOfSlots() {
         Supplier<List<BookingDay>> few = read(campusWith(12));
         Supplier<List<BookingDay>> many = read(campusWith(48));
-        few.get(); // loads the classes
+        read(campusWith(16)).get(); // loads the classes, but leaves the slots of neither in the cache
         long forFew = AllocatedBytes.of(few::get);
 
         assertThat(AllocatedBytes.of(many::get)).isLessThan(8 * forFew);
