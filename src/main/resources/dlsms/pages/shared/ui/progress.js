@@ -40,7 +40,7 @@ export async function withProgress(work, isShown = () => true) {
   }
 }
 
-/** Replaces the notice's indeterminate bar. @param {NonNullable<typeof step>} view */
+/** Replaces the notice's indeterminate bar. @param {import('../../lib/lit-html.js').TemplateResult} view */
 export function reportStep(view) {
   step = view;
 }
