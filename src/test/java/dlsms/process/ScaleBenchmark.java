@@ -25,24 +25,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Times common operations on one node, at the usual size and at ten times that, for docs/contributing/benchmarks.md.
- * Run it with {@code bin/build && bin/test ScaleBenchmark} on an idle machine.
+ * Times a node's start, a daily draw, a backup and a snapshot, at the usual size and at ten times that, for
+ * docs/contributing/benchmarks.md. Run it with {@code bin/build && bin/test ScaleBenchmark} on an idle machine.
  *
- * <p>It calls the node over HTTP, right after a restart, so the times include JIT compilation. Each is the median of
- * three to nine calls, and the longest wait includes garbage collection. The usual size also has 24,000 past
- * reservations, and 600 draw entries for 200 seats. Each branch has 2,000 seats.
- *
- * <p>The first report after a start reads the history of all branches, and later ones only their branch's, never on the
- * main loop. The first draw after a start also loads the code. Closing an area offers other seats to the winners that
- * it displaces; at ten times the size, none is free.
+ * <p>Each runs once, right after a restart, so the times include JIT compilation and loading the code. The longest wait
+ * includes garbage collection. The usual size also has 24,000 past reservations, and 600 draw entries for 200 seats.
  */
 @Tier.All
 class ScaleBenchmark {
 
     private static final String BRANCH = "/v1/branches/Library0";
     private static final String DRAW_RULES =
-            "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1,'away_minutes':%d}";
-    private static final int REPETITIONS = 9;
+            "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1}";
 
     private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
     private final LocalDate drawnDay = today.plusDays(4);
@@ -65,10 +59,7 @@ class ScaleBenchmark {
                         node.awaitReady();
                     }));
             printHeap(node);
-            measureStudents();
-            measureStaff(scale);
             measureDraw(scale);
-            measureSettings();
             measure("backup", 1, _ -> run("backup", folder.resolve("backup").toString()));
             measureSnapshot(cluster.add("n2"));
         }
@@ -110,51 +101,9 @@ class ScaleBenchmark {
         System.out.println("live heap: " + (bytes >> 20) + " MiB");
     }
 
-    private void measureStudents() {
-        String token = staff.call(
-                        "POST /v1/users:register", "{'student_id':'S1','name':'Ann','password':'password123'}")
-                .get("token")
-                .getAsString();
-        staff.call("POST /v1/bookingRules:set", "{'seats_at_a_time_max':1000,'open_reservations_max':1000}");
-        var student = new LargeLibrary(staff.node(), token);
-        measure(
-                "reservation",
-                REPETITIONS,
-                i -> student.call(
-                        "POST /v1/reservations", "{'seat_id':%d,%s}".formatted(i + 1, afternoon(today.plusDays(2)))));
-        measure(
-                "any free seat",
-                REPETITIONS,
-                _ -> student.call(
-                        "POST /v1/reservations:any",
-                        "{'preferences':[{'branch':'Library0'}],%s}".formatted(afternoon(today.plusDays(3)))));
-        measure("overview", REPETITIONS, _ -> student.call("GET /v1/users/me/overview", ""));
-    }
-
-    private void measureStaff(int scale) {
-        measure("Today", REPETITIONS, _ -> readDay(today.plusDays(2)));
-        measure("search", REPETITIONS, i -> staff.call("GET /v1/users?query=Number" + (9_000 * scale + i), ""));
-        measure(
-                "year's report",
-                3,
-                _ -> staff.call(
-                        "GET " + BRANCH + "/report?first_day=" + today.minusDays(365) + "&last_day=" + today, ""));
-    }
-
-    private void readDay(LocalDate day) {
-        String route = "GET %s/reservations?over=true&start_time=%sT00:00:00Z&end_time=%sT00:00:00Z&page_token="
-                .formatted(BRANCH, day, day.plusDays(1));
-        String token = "";
-        do {
-            var page = staff.call(route + URLEncoder.encode(token, StandardCharsets.UTF_8), "");
-            token = page.has("next_page_token") ? page.get("next_page_token").getAsString() : "";
-        } while (!token.isEmpty());
-    }
-
     /** Three users enter for each seat of one area per unit of scale. The losers then wait. */
     private void measureDraw(int scale) {
-
-        staff.call("POST /v1/bookingRules:set", DRAW_RULES.formatted(5));
+        staff.call("POST /v1/bookingRules:set", DRAW_RULES);
         IntStream.range(0, 600 * scale)
                 .forEach(i -> staff.call(
                         "POST /v1/drawEntries",
@@ -182,36 +131,6 @@ class ScaleBenchmark {
                             .toString()
                             .contains("DONE"));
         });
-    }
-
-    /** Changes settings while the losers of the draw are waiting. */
-    private void measureSettings() {
-        measure("saving rules", 3, i -> staff.call("POST /v1/bookingRules:set", DRAW_RULES.formatted(10 + i)));
-        String everyDay = Stream.of(DayOfWeek.values()).map("'%s'"::formatted).collect(Collectors.joining(","));
-        measure(
-                "new weekly hours",
-                3,
-                i -> staff.call(
-                        "POST /v1/openingHours:set",
-                        "{'time_zone':'UTC','week':[{'days':[%s],'opens':'08:00','closes':'%d:00'}]}"
-                                .formatted(everyDay, 22 - i)));
-        measure(
-                "closing a seat",
-                3,
-                i -> staff.call(
-                        "PATCH /v1/seats/" + (i + 1), "{'closing':{%s}}".formatted(afternoon(drawnDay.plusDays(1)))));
-        String closedDay =
-                "{'branch':'Library0','area':'Room%d','special_days':[{'date':'%s'}],'cancel_reservations':true}";
-        measure(
-                "closing an area for a day",
-                3,
-                i -> staff.call("POST /v1/openingHours:setSpecialDays", closedDay.formatted(i, drawnDay)));
-        measure(
-                "adding a holiday",
-                3,
-                i -> staff.call(
-                        "POST /v1/openingHours:setSpecialDays",
-                        "{'special_days':[{'date':'%s'}]}".formatted(today.plusDays(100 + i))));
     }
 
     private void measure(String name, int repetitions, IntConsumer operation) {
