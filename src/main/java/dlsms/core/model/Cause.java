@@ -325,7 +325,9 @@ public enum Cause {
     /** The holder of a lent seat has used it for the first time that day. */
     LOAN_USED,
     /** A loan's last use was removed, because its holder's account was erased. */
-    LOAN_USE_ERASED;
+    LOAN_USE_ERASED,
+    /** The party was notified that its seat was reported as broken. The reservation is unchanged. */
+    REPORTED_BROKEN;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

@@ -283,9 +283,9 @@ public final class PersonalNotices {
 
     private static PersonalNotice reservationNotice(
             OutboxEntry entry, Reservation reservation, PersonalNotice.Kind kind, NoticeId id) {
-        // A deadline has no reason, and that of a guest's block or erasure is not for the host.
+        // A deadline has no reason, and that of a guest's block or erasure, or of a report, is not for the holder.
         boolean hasNoReason = switch (kind) {
-            case NO_SHOW, STAYED_AWAY, NOT_CONFIRMED, NOT_APPROVED, GUEST_DECLINED -> true;
+            case NO_SHOW, STAYED_AWAY, NOT_CONFIRMED, NOT_APPROVED, GUEST_DECLINED, REPORTED_BROKEN -> true;
             default -> false;
         };
         return new PersonalNotice(
@@ -367,6 +367,7 @@ public final class PersonalNotices {
             case TIME_ZONE_CHANGED -> Optional.of(PersonalNotice.Kind.CHANGED);
             case ACCESSIBILITY_LOST -> Optional.of(PersonalNotice.Kind.ACCESSIBILITY_LOST);
             case ROOM_TOO_SMALL -> Optional.of(PersonalNotice.Kind.ROOM_TOO_SMALL);
+            case REPORTED_BROKEN -> Optional.of(PersonalNotice.Kind.REPORTED_BROKEN);
             case GIVEN_AGAIN -> Optional.of(PersonalNotice.Kind.SEAT_RESTORED);
             case NO_SHOW_WITHDRAWN ->
                 reservation.isContinued() ? Optional.empty() : Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN);

@@ -121,6 +121,7 @@ final class RoomNotices {
             case ACCESSIBILITY_LOST -> addNotices(expectedGuests(after), Kind.ACCESSIBILITY_LOST, after);
             case REPORTED_EMPTY -> addNotices(after.party().confirmedGuests(), Kind.REPORTED_EMPTY, after);
             case ROOM_TOO_SMALL -> addNotices(expectedGuests(after), Kind.ROOM_TOO_SMALL, after);
+            case REPORTED_BROKEN -> addNotices(expectedGuests(after), Kind.REPORTED_BROKEN, after);
             case GIVEN_AGAIN, TIME_ZONE_CHANGED -> addNotices(expectedGuests(after), Kind.MEETING_CHANGED, after);
             default ->
                 changed.before()

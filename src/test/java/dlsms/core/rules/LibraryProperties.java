@@ -172,6 +172,7 @@ class LibraryProperties {
         causes.addAll(EnumSet.range(Cause.WAIT_SEAT_CLOSED, Cause.SEAT_LOAN_OVER));
         causes.add(Cause.MESSAGE_DELAYED); // DelayedMessagesTest covers this one
         causes.add(Cause.SEAT_CLEARED); // RoundRulesTest covers this one
+        causes.add(Cause.REPORTED_BROKEN); // BrokenSeatMessagesTest covers this one
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
                 .limit(SAMPLES_MAX)

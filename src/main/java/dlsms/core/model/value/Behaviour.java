@@ -40,7 +40,7 @@ public enum Behaviour {
     UNMET_REQUESTS(Level.SEVEN),
     /** A reservation that loses its seat moves to a similar one in any area of its branch, unless staff cancel all. */
     REPLACEMENT_SEATS(Level.SEVEN),
-    /** A report of a broken seat has no end, and counts towards its reporter's limit while it is open. */
+    /** A report of a broken seat has no end, counts towards its reporter's limit, and warns the next holders. */
     OPEN_ENDED_REPORTS(Level.SEVEN),
     /** The holder of a lent seat can report a stranger there, and a loan records when its seat was last used. */
     LENT_SEAT_USE(Level.SEVEN),

@@ -37,6 +37,11 @@ public final class SeatReports {
                 .orElseGet(() -> new Decision(new Outcome.Done(), openReport(context, seat, report, description)));
     }
 
+    /** Returns whether a report of this kind would be the first that says that the seat is broken. */
+    public static boolean startsOpenEndedReport(RuleContext context, Seat seat, SeatProblem.Kind kind) {
+        return !seat.isReportedBroken() && reportAfter(context, seat, kind).isOpenEnded();
+    }
+
     /** Returns the report that a seat has after this one. Of two reports, the one that lasts longer stays. */
     private static SeatReport reportAfter(RuleContext context, Seat seat, SeatProblem.Kind kind) {
         Optional<SeatReport> earlier = seat.details().report();

@@ -23,12 +23,13 @@ final class MessageGroups {
     /** More reservations than this with the same news are listed like a series, without buttons of their own. */
     private static final int SEPARATE_PARTS_MAX = 3;
 
-    /** The news that a list of changes or a closure can bring about many reservations. */
+    /** The news that a list of changes, a closure or a report can bring about many reservations. */
     private static final Set<PersonalNotice.Kind> LISTED_KINDS = EnumSet.of(
             PersonalNotice.Kind.CANCELLED,
             PersonalNotice.Kind.MOVED,
             PersonalNotice.Kind.CHANGED,
             PersonalNotice.Kind.NO_SHOW_WITHDRAWN,
+            PersonalNotice.Kind.REPORTED_BROKEN,
             PersonalNotice.Kind.MEETING_CANCELLED,
             PersonalNotice.Kind.OWN_CANCELLED);
 

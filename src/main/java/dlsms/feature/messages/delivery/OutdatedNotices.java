@@ -120,7 +120,7 @@ final class OutdatedNotices {
     private static boolean outlastsChangeOfTime(PersonalNotice notice) {
         return switch (notice.kind()) {
             case CHECK_IN_SOON, EARLY_REMINDER, ROOM_TOO_SMALL, ACCESSIBILITY_LOST, GUEST_DECLINED -> true;
-            case MOVED, REPORTED_EMPTY, APPROVED, GUESTS_CONFIRMED, MEETING_CONFIRMED -> true;
+            case MOVED, REPORTED_EMPTY, REPORTED_BROKEN, APPROVED, GUESTS_CONFIRMED, MEETING_CONFIRMED -> true;
             default -> false;
         };
     }
@@ -133,6 +133,7 @@ final class OutdatedNotices {
                         && current.slot().start().equals(told.slot().start());
             case ENDS_SOON, CLOSES_SOON -> current.status() == Reservation.Status.CHECKED_IN;
             case REPORTED_EMPTY -> current.isReportedEmpty();
+            case REPORTED_BROKEN -> seatOf(notice).isReportedBroken();
             // The stored deadline decides, because dropping the message would not restart it.
             case NEXT_STEP_CHANGED ->
                 isWorthTelling(LibraryRules.nextStep(state, current).seenBy(notice.user(), current));

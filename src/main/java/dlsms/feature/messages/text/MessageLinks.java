@@ -68,6 +68,7 @@ public final class MessageLinks implements LinkFactory {
                     WAITS_ON,
                     CLOSED_THEN,
                     ACCESSIBILITY_LOST,
+                    REPORTED_BROKEN,
                     EARLY_REMINDER,
                     NEXT_STEP_CHANGED,
                     CHECK_IN_SOON,

@@ -55,6 +55,8 @@ export function noticeText(notice, seatValues) {
       return say('news.accessibility-lost', { ...seatValues, when }) + reasonSuffix;
     case 'ROOM_TOO_SMALL':
       return say('news.too-small', { ...seatValues, when }) + reasonSuffix;
+    case 'REPORTED_BROKEN':
+      return say('news.reported-broken', { ...seatValues, when });
     case 'LENT_SEAT_CLOSED':
       return say('news.lent-seat-closed', { ...seatValues, from, until }) + reasonSuffix;
     case 'WAITS_ON':

@@ -4,6 +4,7 @@ import { isoDate, dayMillis, libraryNow, parseTime } from '../../shared/base/tim
 import { hasOffer, overlaps } from '../../shared/domain/availability.js';
 import { knownLoans } from './loan-data.js';
 import * as mine from './mine.js';
+import * as place from './place.js';
 import * as session from './session.js';
 
 /** @typedef {import('./types.js').Notice} Notice */
@@ -28,6 +29,16 @@ const stayOf = (notice) =>
     (each) =>
       each.id === notice.reservation_id && each.start_time === notice.start_time && each.end_time === notice.end_time,
   );
+
+/** @param {Notice} notice */
+const isStillReserved = (notice) =>
+  [...mine.reservations, ...mine.invitations].some(({ id }) => id === notice.reservation_id);
+
+/** The page knows the reports of the current branch only. @param {Notice} notice */
+function mayBeBroken(notice) {
+  const seat = place.live?.seats.get(notice.seat_id ?? 0);
+  return !seat || seat.report?.kind === 'BROKEN';
+}
 
 /** @param {Notice} notice */
 const isWaiting = ({ start_time: start }) => mine.waiting.some((each) => !start || each.desired_time === start);
@@ -90,10 +101,8 @@ const relevanceChecks = [
   // Never listed: these get their own card with buttons while they apply, and approvals appear on the staff pages.
   [['SEAT_FREE', 'INVITED', 'PLACE_OFFERED', 'KEY_OVERDUE', 'APPROVAL_REQUESTED'], () => false],
   [['RESERVED', 'MOVED', 'CHANGED', 'SEAT_RESTORED', 'DRAW_WON', 'MEETING_MOVED', 'MEETING_CHANGED'], stayOf],
-  [
-    ['ACCESSIBILITY_LOST', 'ROOM_TOO_SMALL'],
-    (notice) => [...mine.reservations, ...mine.invitations].some(({ id }) => id === notice.reservation_id),
-  ],
+  [['ACCESSIBILITY_LOST', 'ROOM_TOO_SMALL'], isStillReserved],
+  [['REPORTED_BROKEN'], (notice) => isStillReserved(notice) && mayBeBroken(notice)],
   [['REPORTED_EMPTY'], (notice) => stayOf(notice)?.reported_empty],
   [['APPROVED'], (notice) => stayOf(notice)?.party?.approved],
   [['GUESTS_CONFIRMED', 'MEETING_CONFIRMED'], (notice) => stayOf(notice) && !stayOf(notice)?.party?.confirm_deadline],

@@ -14,6 +14,7 @@ import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatProblem;
 import dlsms.core.model.SeatText;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
@@ -183,6 +184,12 @@ class NextStepInEveryMessageTest {
         STORIES.put("A room that becomes too small", campus -> {
             accepted(campus.ann.reserves(ROOM, campus.from("14:00", "16:00"), campus.ben, campus.cem));
             campus.changes(ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 2));
+        });
+        STORIES.put("A desk that is reported as broken", campus -> {
+            campus.sets("{no_shows_max: 3}");
+            campus.ben.reserves(DESK, campus.from("14:00", "16:00"));
+            Reservation own = accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
+            campus.ann.does(new LibraryCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, Optional.empty()));
         });
         STORIES.put("Rooms that fall through", campus -> {
             campus.sets("{confirmations_min: 1, approval_hours: 4}");
