@@ -375,8 +375,8 @@ final class TableFiles {
                 List.of("ROW", "", "WHO OR WHAT", "CONFLICT"),
                 report.getConflictsList(),
                 each -> List.of(
-                        Integer.toString(each.getRow()),
-                        each.getLeftOut() ? "left out" : "included",
+                        each.getRow() == 0 ? "" : Integer.toString(each.getRow()),
+                        each.getRow() == 0 ? "" : each.getLeftOut() ? "left out" : "included",
                         each.getTitle(),
                         each.getText()));
         return table + "\n" + report.getConflictCount() + " conflicts, " + report.getLeftOut() + " of them left out\n"

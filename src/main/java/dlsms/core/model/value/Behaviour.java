@@ -14,6 +14,8 @@ public enum Behaviour {
     DEVICE_ACTIVITY(Level.SEVEN),
     /** A key can't be issued while a key with its number is out for another place of the same area. */
     UNIQUE_LOAN_KEYS(Level.SEVEN),
+    /** An import can't delete a loan whose key is out. */
+    IMPORTS_KEEP_ISSUED_KEYS(Level.SEVEN),
     /** An import ends the password of a self-registered account. */
     SELF_REGISTRATION_CHECK(Level.SEVEN),
     /** Users can undo their own move, and an undo keeps an exemption from checking in. */

@@ -125,6 +125,10 @@ final class LoanImport {
             if (!reimportableLoans.containsKey(number)) {
                 return Decision.of(Refusal.LOAN_UNKNOWN.rejected());
             }
+            if (context.has(Behaviour.IMPORTS_KEEP_ISSUED_KEYS)
+                    && reimportableLoans.get(number).key().isOut()) {
+                return Decision.of(Refusal.KEY_STILL_OUT.rejected());
+            }
             draft.withdraw(reimportableLoans.remove(number));
         }
         List<Loan> storedLoans = new ArrayList<>();

@@ -41,7 +41,7 @@ final class LoanTable {
      * What the table changes at one place.
      *
      * @param row the number of the place's first row, or 0 if it has none
-     * @param missing the numbers of the place's loans that the table lacks
+     * @param missing the numbers of the place's loans that the table lacks, and that an import may delete
      */
     record PlaceChange(int row, LoanPlace before, LoanPlace after, List<ImportLoans.Row> loans, List<Integer> missing) {
 
@@ -163,16 +163,25 @@ final class LoanTable {
                         && loan.isOpen(stateCopy.now())
                         && loan.canBeReimported()
                         && !loanCells.isMatched(loan)) {
-                    changes.addMissing(
-                            storedLoans.title(place),
-                            storedLoans.fields(place, Optional.of(storedLoans.toRow(place, loan))));
-                    changesByPlace
-                            .computeIfAbsent(place, any -> new PlaceChange(0, place, place))
-                            .missing()
-                            .add(loan.number());
+                    recordMissing(place, loan);
                 }
             }
         }
+    }
+
+    /** A loan is the only record that its key is out, so such a loan is listed for review and never deleted. */
+    private void recordMissing(LoanPlace place, Loan loan) {
+        if (loan.key().isOut()) {
+            conflicts.add(new ImportReport.Conflict(
+                    0, storedLoans.title(place), "a loan that the file lacks stays, because its key is out", false));
+            return;
+        }
+        changes.addMissing(
+                storedLoans.title(place), storedLoans.fields(place, Optional.of(storedLoans.toRow(place, loan))));
+        changesByPlace
+                .computeIfAbsent(place, any -> new PlaceChange(0, place, place))
+                .missing()
+                .add(loan.number());
     }
 
     ImportReport report() {

@@ -89,7 +89,7 @@ export const conflictList = (kind, { conflicts = [], conflict_count: total = 0 }
     sayCount(['reservations', 'loans'].includes(kind) ? 'transfer.conflicts' : 'transfer.warnings', total),
     conflicts.map((each) => ({
       ...each,
-      effect: say(each.left_out ? 'transfer.left-out' : 'transfer.included'),
+      effect: each.row ? say(each.left_out ? 'transfer.left-out' : 'transfer.included') : '',
       details: each.text,
     })),
   );

@@ -98,7 +98,7 @@ class LoanImportsTest {
 
     @Test
     void correctedFileUpdatesAndReplacesHoldersOnlyOnRequest() {
-        take("L1,S2021001,{-3},{60},K1\nL2,S2021002,{-3},{60},K2\nL3,S2021003,{-3},{60}");
+        take("L1,S2021001,{-3},{60},K1\nL2,S2021002,{-3},{60}\nL3,S2021003,{-3},{60}");
         String corrected = "L1,S2021001,,{70},,,carrel\nL2,S2021004,{-1},{60},K2";
         assertThat(take(corrected))
                 .contains("a loan that the file lacks", "\"missing\":2")
@@ -109,6 +109,24 @@ class LoanImportsTest {
                         dated("Main Library,Basement,L1,carrel,no,S2021001,{-3},{70},0,K1,issued"),
                         dated("Main Library,Basement,L2,locker,no,S2021004,{-1},{60},0,K2,issued"),
                         "Main Library,Basement,L3,locker,no,,,,,,");
+    }
+
+    @Test
+    void missingLoanStaysWhileItsKeyIsOut() {
+        take("L1\nL2,S2021002,{-3},{60}\nL3,S2021003,{-3},{60}");
+        staff.ok("POST /v1/loans/1:handOver", "{'key':'K2'}");
+        String kept = dated("Main Library,Basement,L2,locker,no,S2021002,{-3},{60},0,K2,issued");
+
+        assertThat(take("L1", "remove_missing")).contains(DONE, "\"missing\":1", "because its key is out");
+        assertThat(tables.rows("loans")).contains(kept, "Main Library,Basement,L3,locker,no,,,,,,");
+
+        assertThat(take("L2,S2021004,,{60},K2", "remove_missing"))
+                .contains("because its key is out")
+                .doesNotContain(DONE);
+        assertThat(tables.rows("loans")).contains(kept);
+
+        assertThat(take("L2,S2021002,,{60},,none")).contains(DONE);
+        assertThat(take("L2,S2021004,,{60},K2", "remove_missing")).contains(DONE);
     }
 
     @Test
