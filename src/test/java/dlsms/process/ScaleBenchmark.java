@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.tier.Tier;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -16,9 +13,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,8 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScaleBenchmark {
 
     private static final String BRANCH = "/v1/branches/Library0";
-    private static final String DRAW_RULES =
-            "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1}";
+    private static final String DRAW_RULES = "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1}";
 
     private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
     private final LocalDate drawnDay = today.plusDays(4);
