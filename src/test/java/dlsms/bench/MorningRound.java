@@ -40,12 +40,9 @@ import java.util.function.Supplier;
  * first. CPU time includes JIT compilation, garbage collection, and 1.5 s after each phase. Afterwards, every seat must
  * have been given once, and every student must have exactly the seat or waitlist entry that the page showed.
  *
- * <p>On five nodes, from the seats' release on in rounds four and five, async-profiler attributes 59 % of the nodes'
- * CPU time to the tap (HTTP 20, deciding and storing 19, forwarding and replication 15, reloading waiting students'
- * overviews 5), 27 % to the JIT compilers, 9 % to live updates, under 1 % to writing refusals, and 4 % to garbage
- * collection and the rest. Batches every 100 ms with queueing instead of BUSY, or the C2 compiler only for the JDK's
- * code, each need 0.91 of the CPU time, which is within the noise; the first delays writes, and the second slows a warm
- * node. Higher JIT thresholds gain nothing.
+ * <p>Batches every 100 ms with queueing instead of BUSY, or the C2 compiler only for the JDK's code, each need 0.91 of
+ * the CPU time, which is within the noise; the first delays writes, and the second slows a warm node. Higher JIT
+ * thresholds gain nothing.
  */
 final class MorningRound {
     private static final Duration STAY_LENGTH = Duration.ofHours(4);
