@@ -4,7 +4,11 @@ import dlsms.engine.hash.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
+import java.util.zip.Inflater;
 
 /**
  * A part of a response body. Each part is compressed independently of the others, so its compressed form can be
@@ -20,19 +24,46 @@ final class BodyPart {
 
     private static final int STORED_HEADER_BYTES = 5;
 
-    private final byte[] uncompressed;
-    private final LazyValue<byte[]> deflated;
-    private final LazyValue<byte[]> hash;
+    /** On lists of seats, this level needs two fifths of the default level's time, for 1.5 times the size. */
+    private static final int FAST_COMPRESSION_LEVEL = 3;
 
-    BodyPart(byte[] uncompressed) {
-        this.uncompressed = uncompressed;
-        deflated = new LazyValue<>(
-                () -> uncompressed.length < COMPRESSION_BYTES_MIN ? storedBlock(uncompressed) : compress(uncompressed));
-        hash = new LazyValue<>(() -> Sha256.digest().digest(uncompressed));
+    private final int size;
+    private final Supplier<byte[]> uncompressed;
+    private final Supplier<byte[]> deflated;
+    private final Supplier<byte[]> fingerprint;
+
+    BodyPart(byte[] bytes) {
+        boolean isShort = bytes.length < COMPRESSION_BYTES_MIN;
+        size = bytes.length;
+        uncompressed = () -> bytes;
+        deflated = new LazyValue<>(() -> isShort ? storedBlock(bytes) : compress(bytes));
+        fingerprint =
+                isShort ? uncompressed : new LazyValue<>(() -> Sha256.digest().digest(bytes));
+    }
+
+    private BodyPart(byte[] compressed, int uncompressedSize) {
+        size = uncompressedSize;
+        uncompressed = () -> decompress(compressed, uncompressedSize);
+        deflated = () -> compressed;
+        fingerprint = new LazyValue<>(() -> Sha256.digest().digest(compressed));
+    }
+
+    /** Creates a part from the first bytes of a buffer. It keeps only their compressed form. */
+    static BodyPart compressedOnly(byte[] buffer, int size) {
+        return new BodyPart(compress(buffer, size, FAST_COMPRESSION_LEVEL), size);
+    }
+
+    /** Returns the size without compression. */
+    static int sizeOf(List<BodyPart> parts) {
+        int size = 0;
+        for (BodyPart part : parts) {
+            size += part.size;
+        }
+        return size;
     }
 
     byte[] uncompressed() {
-        return uncompressed;
+        return uncompressed.get();
     }
 
     /**
@@ -48,7 +79,7 @@ final class BodyPart {
      * content itself.
      */
     byte[] fingerprint() {
-        return uncompressed.length < COMPRESSION_BYTES_MIN ? uncompressed : hash.get();
+        return fingerprint.get();
     }
 
     /** Returns a block without compression (RFC 1951, 3.2.4). */
@@ -64,15 +95,30 @@ final class BodyPart {
 
     /** Like {@link #deflated}, but also compresses input that is shorter than {@link #COMPRESSION_BYTES_MIN}. */
     static byte[] compress(byte[] uncompressed) {
-        try (var deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true)) {
-            deflater.setInput(uncompressed);
-            byte[] bytes = new byte[uncompressed.length / 8 + 512];
+        return compress(uncompressed, uncompressed.length, Deflater.DEFAULT_COMPRESSION);
+    }
+
+    private static byte[] compress(byte[] uncompressed, int length, int level) {
+        try (var deflater = new Deflater(level, true)) {
+            deflater.setInput(uncompressed, 0, length);
+            byte[] bytes = new byte[length / 8 + 512];
             int size = deflater.deflate(bytes, 0, bytes.length, Deflater.SYNC_FLUSH);
             while (size == bytes.length) { // a full buffer means that more output may follow
                 bytes = Arrays.copyOf(bytes, 2 * bytes.length);
                 size += deflater.deflate(bytes, size, bytes.length - size, Deflater.SYNC_FLUSH);
             }
             return Arrays.copyOf(bytes, size);
+        }
+    }
+
+    private static byte[] decompress(byte[] compressed, int size) {
+        try (var inflater = new Inflater(true)) {
+            inflater.setInput(compressed);
+            byte[] bytes = new byte[size];
+            inflater.inflate(bytes);
+            return bytes;
+        } catch (DataFormatException e) {
+            throw new IllegalStateException("a part that was just compressed can't be read", e);
         }
     }
 }

@@ -27,7 +27,7 @@ final class FieldCache {
     private static final int FIELD_BYTES_MAX = 128 << 10;
 
     // Guarded by this.
-    private final LinkedHashMap<FieldValue, BodyPart> cachedParts = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<FieldValue, List<BodyPart>> cachedParts = new LinkedHashMap<>(16, 0.75f, true);
     private int cachedBytes;
 
     /** A field with its values in the wire format. */
@@ -64,13 +64,13 @@ final class FieldCache {
             if (to - from < FIELD_BYTES_MIN || to - from > FIELD_BYTES_MAX) {
                 JsonPrinter.print(field, wire, from, to, uncachedJson);
             } else {
-                parts.add(new BodyPart(uncachedJson.takeBytes()));
-                parts.add(cachedPart(new FieldValue(field, Arrays.copyOfRange(wire, from, to))));
+                parts.addAll(uncachedJson.takeParts());
+                parts.addAll(cachedParts(new FieldValue(field, Arrays.copyOfRange(wire, from, to))));
                 uncachedJson.add(',');
             }
             from = to;
         }
-        parts.add(new BodyPart(uncachedJson.closeWith('}').takeBytes()));
+        parts.addAll(uncachedJson.closeWith('}').takeParts());
         return parts;
     }
 
@@ -88,18 +88,18 @@ final class FieldCache {
         return end;
     }
 
-    private synchronized BodyPart cachedPart(FieldValue content) {
-        BodyPart existingPart = cachedParts.get(content);
-        if (existingPart != null) {
-            return existingPart;
+    private synchronized List<BodyPart> cachedParts(FieldValue content) {
+        List<BodyPart> existingParts = cachedParts.get(content);
+        if (existingParts != null) {
+            return existingParts;
         }
         JsonBytes json = JsonPrinter.print(content.field(), content.wire(), 0, content.wire().length, new JsonBytes());
-        var part = new BodyPart(json.dropTrailingComma().takeBytes());
-        cachedParts.put(content, part);
-        cachedBytes += part.uncompressed().length;
+        List<BodyPart> parts = json.dropTrailingComma().takeParts();
+        cachedParts.put(content, parts);
+        cachedBytes += BodyPart.sizeOf(parts);
         while (cachedBytes > CACHED_BYTES_MAX) {
-            cachedBytes -= cachedParts.pollFirstEntry().getValue().uncompressed().length;
+            cachedBytes -= BodyPart.sizeOf(cachedParts.pollFirstEntry().getValue());
         }
-        return part;
+        return parts;
     }
 }

@@ -1,14 +1,26 @@
 package dlsms.http;
 
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 
-/** A growable buffer of UTF-8 JSON. Strings and times are written as protobuf's JsonFormat writes them. */
+/**
+ * A growable buffer of UTF-8 JSON. Strings and times are written as protobuf's JsonFormat writes them.
+ *
+ * <p>A text of several megabytes is compressed while it is written, and is never in memory as a whole. Otherwise it
+ * would outlive the young generation, and a few dozen such responses would cause a full garbage collection.
+ */
 final class JsonBytes {
 
+    /** A longer text is kept only in compressed parts of about this size. */
+    static final int UNCOMPRESSED_BYTES_MAX = 1 << 20;
+
+    private final List<BodyPart> fullParts = new ArrayList<>();
     private byte[] bytes = new byte[512];
     private int size;
 
@@ -35,8 +47,23 @@ final class JsonBytes {
 
     private void ensureCapacity(int extraBytes) {
         if (size + extraBytes > bytes.length) {
-            bytes = Arrays.copyOf(bytes, size + extraBytes + size / 2);
+            makeRoom(extraBytes);
         }
+    }
+
+    private void makeRoom(int extraBytes) {
+        if (size + extraBytes > UNCOMPRESSED_BYTES_MAX) {
+            endPart();
+        }
+        if (size + extraBytes > bytes.length) {
+            bytes = Arrays.copyOf(
+                    bytes, Math.max(size + extraBytes, Math.min(2 * bytes.length, UNCOMPRESSED_BYTES_MAX)));
+        }
+    }
+
+    private void endPart() {
+        fullParts.add(BodyPart.compressedOnly(bytes, size));
+        size = 0;
     }
 
     /** Ends an object or a list. The bracket replaces the comma after the last member. */
@@ -122,10 +149,46 @@ final class JsonBytes {
         size += count;
     }
 
-    /** Returns the contents and clears the buffer. */
-    byte[] takeBytes() {
-        byte[] text = Arrays.copyOf(bytes, size);
-        size = 0;
-        return text;
+    /** Returns a writer that adds to this buffer. The two halves of a surrogate pair must be written together. */
+    Writer asWriter() {
+        return new Writer() {
+            @Override
+            public void write(int character) {
+                if (character < 0x80) {
+                    add((char) character);
+                } else {
+                    add(Character.toString(character));
+                }
+            }
+
+            @Override
+            public void write(String text, int from, int length) {
+                add(text.substring(from, from + length));
+            }
+
+            @Override
+            public void write(char[] text, int from, int length) {
+                add(new String(text, from, length));
+            }
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    /** Returns the contents and clears the buffer. There are several parts only if they are kept compressed. */
+    List<BodyPart> takeParts() {
+        if (fullParts.isEmpty()) {
+            var whole = new BodyPart(Arrays.copyOf(bytes, size));
+            size = 0;
+            return List.of(whole);
+        }
+        endPart();
+        List<BodyPart> parts = List.copyOf(fullParts);
+        fullParts.clear();
+        return parts;
     }
 }

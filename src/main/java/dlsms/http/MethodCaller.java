@@ -11,8 +11,10 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.io.Writer;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,12 +61,16 @@ public final class MethodCaller {
     /**
      * Creates a caller with a custom response format.
      *
-     * @param json encodes a response
+     * @param json writes a response
      * @param eventEncoder encodes one event of a stream
      */
     public static MethodCaller of(
-            DirectCalls calls, Function<Message, String> json, Function<Message, String> eventEncoder) {
-        Function<Message, ResponseBody> encode = message -> ResponseBody.of(json.apply(message));
+            DirectCalls calls, BiConsumer<Message, Writer> json, Function<Message, String> eventEncoder) {
+        Function<Message, ResponseBody> encode = message -> {
+            var text = new JsonBytes();
+            json.accept(message, text.asWriter());
+            return new ResponseBody(text.takeParts());
+        };
         return new MethodCaller(calls, encode, encode, message -> StreamEvent.of(eventEncoder.apply(message)));
     }
 

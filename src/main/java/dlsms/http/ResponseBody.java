@@ -27,8 +27,7 @@ final class ResponseBody {
     }
 
     static ResponseBody of(Message message) {
-        return new ResponseBody(
-                List.of(new BodyPart(JsonPrinter.print(message, new JsonBytes()).takeBytes())));
+        return new ResponseBody(JsonPrinter.print(message, new JsonBytes()).takeParts());
     }
 
     static ResponseBody of(String text) {
@@ -40,6 +39,10 @@ final class ResponseBody {
         gzip();
         etag();
         return this;
+    }
+
+    List<BodyPart> parts() {
+        return parts;
     }
 
     Buffer plain() {
@@ -62,12 +65,9 @@ final class ResponseBody {
         return etag.get();
     }
 
-    private int size() {
-        int size = 0;
-        for (BodyPart part : parts) {
-            size += part.uncompressed().length;
-        }
-        return size;
+    /** Returns the size without compression. */
+    int size() {
+        return BodyPart.sizeOf(parts);
     }
 
     private Buffer joinParts() {

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import dlsms.service.Problem;
 import io.netty.handler.codec.DateFormatter;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Cookie;
@@ -14,6 +15,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Date;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -144,9 +146,25 @@ public final class Responses {
         if (usesGzip) {
             response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
         }
-        Buffer body = usesGzip ? content.gzip() : content.plain();
-        response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
-        response.end(body);
+        if (usesGzip || content.size() <= JsonBytes.UNCOMPRESSED_BYTES_MAX) {
+            Buffer body = usesGzip ? content.gzip() : content.plain();
+            response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
+            response.end(body);
+        } else {
+            response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.size()));
+            writeUncompressed(content.parts().iterator(), response).onSuccess(_ -> response.end());
+        }
+    }
+
+    /** Writes one part at a time, and lets the event loop serve other connections in between. */
+    static Future<Void> writeUncompressed(Iterator<BodyPart> parts, HttpServerResponse response) {
+        if (!parts.hasNext()) {
+            return Future.succeededFuture();
+        }
+        Context loop = Vertx.currentContext();
+        return response.write(Buffer.buffer(parts.next().uncompressed()))
+                .compose(_ -> Future.<Void>future(resumed -> loop.runOnContext(resumed::complete)))
+                .compose(_ -> writeUncompressed(parts, response));
     }
 
     /** Starts a chunked response and tells proxies not to buffer it. */

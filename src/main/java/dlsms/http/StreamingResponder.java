@@ -5,12 +5,14 @@ import com.google.protobuf.Message;
 import dlsms.service.grpc.DirectCalls;
 import dlsms.service.grpc.IdentityCache;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** A streamed response: either server-sent events or the bytes of a file. */
 final class StreamingResponder implements DirectCalls.Responder {
@@ -30,6 +32,9 @@ final class StreamingResponder implements DirectCalls.Responder {
 
     private Optional<DirectCalls.Call> call = Optional.empty();
     private long keepaliveTimerId;
+
+    /** Incomplete while a long event is written in parts. Everything that follows waits for it. */
+    private Future<Void> lastWrite = Future.succeededFuture();
 
     StreamingResponder(RoutingContext context, Context eventLoop, IdentityCache<Message, StreamEvent> eventCache) {
         this.context = context;
@@ -69,22 +74,31 @@ final class StreamingResponder implements DirectCalls.Responder {
         queuedMessageCount.incrementAndGet();
         if (message instanceof HttpBody body) {
             Buffer data = Buffer.buffer(body.getData().toByteArray());
-            eventLoop.runOnContext(nothing -> write(data, body.getContentType()));
+            enqueue(body.getContentType(), () -> {
+                response.write(data);
+                return Future.succeededFuture();
+            });
         } else {
-            StreamEvent.Encoding event = eventCache.get(message).encoding(usesGzip);
-            eventLoop.runOnContext(nothing -> write(
-                    response.headWritten() ? event.withoutPreamble() : event.withPreamble(), "text/event-stream"));
+            StreamEvent event = eventCache.get(message);
+            enqueue("text/event-stream", () -> event.writeTo(response, usesGzip));
         }
     }
 
-    private void write(Buffer data, String type) {
+    private void enqueue(String type, Supplier<Future<Void>> writer) {
+        eventLoop.runOnContext(nothing -> lastWrite = lastWrite.compose(_ -> write(type, writer)));
+    }
+
+    private Future<Void> write(String type, Supplier<Future<Void>> writer) {
         if (response.ended() || response.closed()) {
-            return;
+            return Future.succeededFuture();
         }
         if (!response.headWritten()) {
             begin(type);
         }
-        response.write(data);
+        return writer.get().onSuccess(_ -> onWritten());
+    }
+
+    private void onWritten() {
         queuedMessageCount.decrementAndGet();
         if (isSenderWaiting && hasCapacity()) {
             isSenderWaiting = false;
@@ -102,27 +116,29 @@ final class StreamingResponder implements DirectCalls.Responder {
             response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
         }
         keepaliveTimerId = context.vertx().setPeriodic(KEEPALIVE_INTERVAL_MILLIS, timer -> {
-            if (!response.writeQueueFull()) {
-                response.write(StreamEvent.KEEPALIVE.encoding(usesGzip).withoutPreamble());
+            if (lastWrite.isComplete() && !response.writeQueueFull()) {
+                StreamEvent.KEEPALIVE.writeTo(response, usesGzip);
             }
         });
     }
 
     @Override
     public void end(DirectCalls.Completion completion) {
-        eventLoop.runOnContext(nothing -> {
-            context.vertx().cancelTimer(keepaliveTimerId);
-            if (response.ended() || response.closed()) {
-                return;
-            }
-            if (response.headWritten()) {
-                finish(completion);
-            } else if (completion.problem().isPresent()) {
-                Responses.sendProblem(context, completion.problem().get());
-            } else {
-                response.end();
-            }
-        });
+        eventLoop.runOnContext(nothing -> lastWrite.onComplete(_ -> endResponse(completion)));
+    }
+
+    private void endResponse(DirectCalls.Completion completion) {
+        context.vertx().cancelTimer(keepaliveTimerId);
+        if (response.ended() || response.closed()) {
+            return;
+        }
+        if (response.headWritten()) {
+            finish(completion);
+        } else if (completion.problem().isPresent()) {
+            Responses.sendProblem(context, completion.problem().get());
+        } else {
+            response.end();
+        }
     }
 
     // Ends the stream. Aborts a failed file download, so that the file doesn't look complete. An event stream ends

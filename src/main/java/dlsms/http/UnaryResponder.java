@@ -72,7 +72,10 @@ final class UnaryResponder implements DirectCalls.Responder {
             boolean isShared = context.request().method() != HttpMethod.POST;
             Blocking.startComputing(() -> {
                 ResponseBody body = isShared ? cache.get(message.get()) : encoder.apply(message.get());
-                body.precompute();
+                if (Responses.acceptsGzip(context)) {
+                    body.gzip();
+                }
+                body.etag();
                 eventLoop.runOnContext(nothing -> respond(completion, body));
             });
         } else {

@@ -2,16 +2,20 @@ package dlsms.original;
 
 import com.google.gson.FormattingStyle;
 import com.google.gson.stream.JsonWriter;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import dlsms.core.model.value.Times;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Writes responses of the protobuf package {@code library} in the original system's JSON format: nested messages are
@@ -27,12 +31,35 @@ final class OriginalJson {
 
     private static final FormattingStyle SPACED_STYLE = FormattingStyle.COMPACT.withSpaceAfterSeparators(true);
 
+    private static final Map<Descriptor, List<Field>> FIELDS_BY_TYPE = new ConcurrentHashMap<>();
+
+    /** The properties of a field that are too slow to look up for each of 20,000 seats. */
+    private record Field(
+            FieldDescriptor descriptor,
+            String name,
+            JavaType type,
+            boolean isList,
+            boolean hasPresence,
+            boolean isAdded,
+            boolean isTime) {
+
+        static Field of(FieldDescriptor field) {
+            String name = field.getName();
+            return new Field(
+                    field,
+                    JSON_NAMES.getOrDefault(name, name),
+                    field.getJavaType(),
+                    field.isRepeated(),
+                    field.hasPresence(),
+                    ADDED_FIELDS.contains(name),
+                    name.endsWith("_time") || name.endsWith("_at") || name.equals("timestamp"));
+        }
+    }
+
     private OriginalJson() {}
 
-    static String formatResponse(Message response) {
-        var text = new StringWriter();
+    static void writeResponse(Message response, Writer text) {
         write(new JsonWriter(text), json -> writeFields(json, response));
-        return text.toString();
     }
 
     /** Formats one server-sent event. The event's type is the name of the oneof field that is set. */
@@ -65,24 +92,26 @@ final class OriginalJson {
     }
 
     private static void writeFields(JsonWriter json, Message message) throws IOException {
-        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (ADDED_FIELDS.contains(field.getName()) && !message.hasField(field)) {
+        for (Field field : fields(message.getDescriptorForType())) {
+            if (field.isAdded() && !message.hasField(field.descriptor())) {
                 continue;
             }
-            Object value = message.getField(field);
-            if (value instanceof Message nested) {
-                writeFields(json, nested);
-                continue;
-            }
-            json.name(JSON_NAMES.getOrDefault(field.getName(), field.getName()));
-            if (value instanceof List<?> list) {
-                writeList(json, list);
-            } else if (field.hasPresence() && !message.hasField(field)) {
-                json.nullValue();
+            Object value = message.getField(field.descriptor());
+            if (field.isList()) {
+                writeList(json.name(field.name()), (List<?>) value);
+            } else if (field.type() == JavaType.MESSAGE) {
+                writeFields(json, (Message) value);
+            } else if (field.hasPresence() && !message.hasField(field.descriptor())) {
+                json.name(field.name()).nullValue();
             } else {
-                writeValue(json, field.getName(), value);
+                writeValue(json.name(field.name()), field, value);
             }
         }
+    }
+
+    private static List<Field> fields(Descriptor type) {
+        return FIELDS_BY_TYPE.computeIfAbsent(
+                type, key -> key.getFields().stream().map(Field::of).toList());
     }
 
     private static void writeList(JsonWriter json, List<?> list) throws IOException {
@@ -93,19 +122,18 @@ final class OriginalJson {
         json.endArray();
     }
 
-    private static void writeValue(JsonWriter json, String name, Object value) throws IOException {
-        switch (value) {
-            case String text
-            when isTimeField(name) ->
-                json.value(Times.parse(text).map(Instant::toString).orElse(null));
-            case String text -> json.value(text);
-            case Number number -> json.value(number);
-            case Boolean flag -> json.value(flag);
-            default -> throw new IllegalStateException(name + " can't be written");
+    private static void writeValue(JsonWriter json, Field field, Object value) throws IOException {
+        switch (field.type()) {
+            case STRING ->
+                json.value(
+                        field.isTime()
+                                ? Times.parse((String) value)
+                                        .map(Instant::toString)
+                                        .orElse(null)
+                                : (String) value);
+            case INT, LONG, FLOAT, DOUBLE -> json.value((Number) value);
+            case BOOLEAN -> json.value((boolean) value);
+            case BYTE_STRING, ENUM, MESSAGE -> throw new IllegalStateException(field.name() + " can't be written");
         }
-    }
-
-    private static boolean isTimeField(String name) {
-        return name.endsWith("_time") || name.endsWith("_at") || name.equals("timestamp");
     }
 }

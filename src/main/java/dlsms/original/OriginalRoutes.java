@@ -55,8 +55,7 @@ public final class OriginalRoutes {
     }
 
     public static List<Route> all(DirectCalls calls) {
-        var routes =
-                new OriginalRoutes(MethodCaller.of(calls, OriginalJson::formatResponse, OriginalJson::formatEvent));
+        var routes = new OriginalRoutes(MethodCaller.of(calls, OriginalJson::writeResponse, OriginalJson::formatEvent));
         return ROUTES.stream()
                 .map(each -> new Route(
                         each.binding(), (context, pathParameters) -> routes.call(each, context, pathParameters)))

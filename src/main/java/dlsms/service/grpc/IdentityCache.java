@@ -9,6 +9,9 @@ import java.util.function.Function;
 /**
  * Caches the values of the most recently used keys, so that a value that many callers need at the same time is computed
  * only once. Keys are compared by identity. Thread-safe.
+ *
+ * <p>A value is held weakly until it is asked for again. Otherwise every large response that nobody shares would
+ * outlive the young generation.
  */
 public final class IdentityCache<K, V> {
 
@@ -28,6 +31,7 @@ public final class IdentityCache<K, V> {
     private final class Entry {
 
         private final WeakReference<K> keyReference;
+        private Optional<WeakReference<V>> firstValue = Optional.empty();
         private Optional<V> value = Optional.empty();
 
         Entry(K key) {
@@ -40,7 +44,12 @@ public final class IdentityCache<K, V> {
 
         // Returns the value, computing it on the first call. Concurrent callers block until it is ready.
         synchronized V getOrLoad(K key) {
-            V cachedValue = value.orElseGet(() -> loader.apply(key));
+            if (firstValue.isEmpty()) {
+                V loaded = loader.apply(key);
+                firstValue = Optional.of(new WeakReference<>(loaded));
+                return loaded;
+            }
+            V cachedValue = value.or(() -> firstValue.map(WeakReference::get)).orElseGet(() -> loader.apply(key));
             value = Optional.of(cachedValue);
             return cachedValue;
         }
