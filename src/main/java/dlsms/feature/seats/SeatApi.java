@@ -170,23 +170,20 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     @Override
     public void listSeats(ListSeatsRequest request, StreamObserver<ListSeatsResponse> to) {
         Replies.sendList(to, incoming -> findSeats(incoming.read(), request), found -> {
-            boolean isWholeList =
-                    request.getPageToken().isEmpty() && request.getPageSize() == 0 && found.size() <= PAGE_SIZE_MAX;
-            return isWholeList ? listResponseCache.get(found) : toPageResponse(request, found);
+            Page page = parsePage(request);
+            return found.size() <= page.size() ? listResponseCache.get(found) : toPageResponse(page, found);
         });
     }
 
+    /** Returns the seats of the page, and one more if another page follows. */
     private List<Seats.SeatView> findSeats(Call call, ListSeatsRequest request) {
-        parsePage(request).afterNumber(); // refuses a bad page before the search
-        return findInKnownBranch(
-                call, parseFilter(request), Convert.window(request.getStartTime(), request.getEndTime()));
-    }
-
-    // Turns an empty list of seats into a refusal if the branch does not exist.
-    private List<Seats.SeatView> findInKnownBranch(Call call, Seats.Filter filter, Optional<Slot> window) {
-        List<Seats.SeatView> found = seats.findWithTimes(call, filter, window);
+        Page page = parsePage(request);
+        var range = new Seats.Range(page.afterNumber(), page.size() + 1);
+        Seats.Filter filter = parseFilter(request);
+        List<Seats.SeatView> found =
+                seats.findWithTimes(call, filter, Convert.window(request.getStartTime(), request.getEndTime()), range);
         if (found.isEmpty() && !filter.branch().isEmpty()) {
-            seats.findBranch(call, filter.branch());
+            seats.findBranch(call, filter.branch()); // refuses an unknown branch
         }
         return found;
     }
@@ -195,21 +192,16 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         return Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX);
     }
 
-    // Returns the requested page of the seats. The page size and token were validated before the search.
-    private static ListSeatsResponse toPageResponse(ListSeatsRequest request, List<Seats.SeatView> found) {
-        Page page = parsePage(request);
-        int after = page.afterNumber();
-        List<Seats.SeatView> rest =
-                found.stream().filter(view -> view.seat().id().value() > after).toList();
-        return toListResponse(page.of(rest)).toBuilder()
-                .setNextPageToken(page.nextToken(rest, view -> view.seat().id()))
+    private static ListSeatsResponse toPageResponse(Page page, List<Seats.SeatView> found) {
+        return toListResponse(page.of(found)).toBuilder()
+                .setNextPageToken(page.nextToken(found, view -> view.seat().id()))
                 .build();
     }
 
     private static ListSeatsResponse toListResponse(List<Seats.SeatView> seats) {
-        var response = ListSeatsResponse.newBuilder();
-        seats.forEach(view -> response.addSeats(SeatProtos.toSeatProto(view)));
-        return response.build();
+        return ListSeatsResponse.newBuilder()
+                .addAllSeats(SeatProtos.toSeatProtos(seats))
+                .build();
     }
 
     private static Seats.Filter parseFilter(ListSeatsRequest request) {
@@ -359,8 +351,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 .setIndex(change.index())
                 .setSettingsVersion(change.settingsVersion())
                 .setComplete(change.complete())
-                .addAllSeats(
-                        change.seats().stream().map(SeatProtos::toSeatProto).toList())
+                .addAllSeats(SeatProtos.toSeatProtos(change.seats()))
                 .build();
     }
 }

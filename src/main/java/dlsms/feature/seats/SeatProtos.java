@@ -17,8 +17,11 @@ import dlsms.wire.v1.SeatProblem;
 import dlsms.wire.v1.SeatReport;
 import dlsms.wire.v1.Taken;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Converts seats, areas and branches to API messages. The id of a branch or an area is its original name. */
@@ -29,7 +32,19 @@ public final class SeatProtos {
 
     private SeatProtos() {}
 
+    /** Seats that share a period also share its message. */
+    static List<Seat> toSeatProtos(List<Seats.SeatView> views) {
+        Map<SeatTimes.TakenPeriod, Taken> periods = new IdentityHashMap<>();
+        return views.stream()
+                .map(view -> toSeatProto(view, period -> periods.computeIfAbsent(period, SeatProtos::toTakenProto)))
+                .toList();
+    }
+
     static Seat toSeatProto(Seats.SeatView view) {
+        return toSeatProto(view, SeatProtos::toTakenProto);
+    }
+
+    private static Seat toSeatProto(Seats.SeatView view, Function<SeatTimes.TakenPeriod, Taken> toTaken) {
         dlsms.core.model.Seat seat = view.seat();
         SeatTimes times = view.times().orElseThrow();
         var message = Seat.newBuilder()
@@ -61,9 +76,9 @@ public final class SeatProtos {
         }
         for (SeatTimes.TakenPeriod taken : times.taken()) {
             if (taken.reason().isTurnover()) {
-                message.addTurnovers(toTakenProto(taken));
+                message.addTurnovers(toTaken.apply(taken));
             } else {
-                message.addTaken(toTakenProto(taken));
+                message.addTaken(toTaken.apply(taken));
             }
         }
         seat.details()

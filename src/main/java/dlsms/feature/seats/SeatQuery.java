@@ -21,7 +21,13 @@ sealed interface SeatQuery {
      * @param window the period to check; empty for now
      * @param includesTimes whether the answer includes each seat's {@link SeatTimes}
      */
-    record Find(Seats.Filter filter, Optional<Slot> window, boolean includesTimes) implements SeatQuery {}
+    record Find(Seats.Filter filter, Optional<Slot> window, boolean includesTimes, Seats.Range range)
+            implements SeatQuery {
+
+        Find(Seats.Filter filter, Optional<Slot> window, boolean includesTimes) {
+            this(filter, window, includesTimes, Seats.Range.ALL);
+        }
+    }
 
     record Branches() implements SeatQuery {}
 
@@ -31,15 +37,17 @@ sealed interface SeatQuery {
      */
     default SeatQuery withStoredNames(PlaceNames names) {
         return this instanceof Find find && find.includesTimes()
-                ? new Find(find.filter().withStoredNames(names), find.window(), true)
+                ? new Find(find.filter().withStoredNames(names), find.window(), true, find.range())
                 : this;
     }
 
     /** Returns the cache scope, which determines the changes that invalidate the answer. */
     default String scope() {
         return switch (this) {
-            case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
-                filter.branch().isEmpty() ? CacheKey.ALL_SCOPE : CacheKey.branchScope(filter.branch());
+            case Find find ->
+                find.filter().branch().isEmpty()
+                        ? CacheKey.ALL_SCOPE
+                        : CacheKey.branchScope(find.filter().branch());
             case Branches all -> CacheKey.CATALOGUE_SCOPE;
         };
     }
@@ -47,8 +55,10 @@ sealed interface SeatQuery {
     /** Returns the index of the last log entry that invalidated the answer. Must be called on the main loop. */
     default long version(LibraryMachine machine) {
         return switch (this) {
-            case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
-                filter.branch().isEmpty() ? machine.version() : machine.version(filter.branch());
+            case Find find ->
+                find.filter().branch().isEmpty()
+                        ? machine.version()
+                        : machine.version(find.filter().branch());
             case Branches all -> machine.catalogueVersion();
         };
     }
@@ -56,8 +66,9 @@ sealed interface SeatQuery {
     /** Returns whether the answer may be cached. */
     default boolean isCacheable() {
         return switch (this) {
-            case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
-                filter.branch().length() <= TEXT_CHARS_MAX && filter.area().length() <= TEXT_CHARS_MAX;
+            case Find find ->
+                find.filter().branch().length() <= TEXT_CHARS_MAX
+                        && find.filter().area().length() <= TEXT_CHARS_MAX;
             case Branches all -> true;
         };
     }
@@ -65,8 +76,8 @@ sealed interface SeatQuery {
     /** Returns the query's canonical string form, for use in the cache key. */
     default String text() {
         return switch (this) {
-            case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
-                text(filter) + window.map(SeatQuery::text).orElse("") + (times ? "&times" : "");
+            case Find(Seats.Filter filter, Optional<Slot> window, boolean times, Seats.Range range) ->
+                text(filter) + window.map(SeatQuery::text).orElse("") + (times ? "&times" : "") + text(range);
             case Branches all -> "branches";
         };
     }
@@ -91,6 +102,10 @@ sealed interface SeatQuery {
 
     private static String text(Slot window) {
         return "&from=" + Micros.of(window.start()) + "&until=" + Micros.of(window.end());
+    }
+
+    private static String text(Seats.Range range) {
+        return range.equals(Seats.Range.ALL) ? "" : "&after=" + range.afterId() + "&max=" + range.seatsMax();
     }
 
     private static String text(Optional<Boolean> wanted) {

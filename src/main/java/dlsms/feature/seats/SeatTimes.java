@@ -6,9 +6,12 @@ import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Turnover;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,9 @@ public record SeatTimes(
 
     /** The times of a seat that has no reservations. */
     static final SeatTimes NONE = new SeatTimes(false, Optional.empty(), List.of(), Optional.empty());
+
+    private static final Comparator<TakenPeriod> BY_START =
+            (one, other) -> one.slot().start().compareTo(other.slot().start());
 
     /** A period in which the seat is not available to others. */
     public record TakenPeriod(Slot slot, Reason reason) {
@@ -71,58 +77,61 @@ public record SeatTimes(
         }
     }
 
-    /** @param window the period to check; empty for the current time */
-    static SeatTimes of(SeatSchedule seat, Instant now, Optional<Slot> window) {
-        List<TakenPeriod> next = takenPeriodsAfter(seat, now, TAKEN_PERIODS_MAX + 1);
+    /**
+     * Runs for each seat of a list, so it uses loops instead of streams.
+     *
+     * @param window the period to check; empty for the current time
+     * @param sharedPeriods the periods of the list's other seats. Many are equal, and would take most of its memory
+     */
+    static SeatTimes of(
+            SeatSchedule seat, Instant now, Optional<Slot> window, Map<TakenPeriod, TakenPeriod> sharedPeriods) {
+        List<TakenPeriod> taken = takenPeriodsAfter(seat, now, TAKEN_PERIODS_MAX + 1);
+        boolean isHeld = isHeld(taken, now);
         Instant freeFrom = window.map(Slot::end).orElse(now);
-        Optional<Instant> moreTakenFrom = next.size() > TAKEN_PERIODS_MAX
-                ? Optional.of(next.getLast().slot().start())
+        Optional<Instant> freeUntil = nextTaken(seat, freeFrom, taken)
+                .map(start ->
+                        firstTurnoverStart(seat, new Slot(freeFrom, start)).orElse(start));
+        Optional<Instant> moreTakenFrom = taken.size() > TAKEN_PERIODS_MAX
+                ? Optional.of(taken.removeLast().slot().start())
                 : Optional.empty();
-        return new SeatTimes(
-                next.stream()
-                        .filter(each -> each.reason().isReservation())
-                        .findFirst()
-                        .filter(each -> !each.slot().start().isAfter(now))
-                        .isPresent(),
-                next.stream()
-                        .map(each -> each.slot().start())
-                        .filter(start -> !start.isBefore(freeFrom))
-                        .findFirst()
-                        .or(() -> nextTakenBeyondList(seat, freeFrom, next))
-                        .map(start -> firstTurnoverStart(seat, new Slot(freeFrom, start))
-                                .orElse(start)),
-                withTurnovers(
-                        next.stream().limit(TAKEN_PERIODS_MAX).toList(),
-                        seat.turnoversDuring(new Slot(now, moreTakenFrom.orElse(Instant.MAX)))),
-                moreTakenFrom);
+        List<Turnover> turnovers = seat.turnoversDuring(new Slot(now, moreTakenFrom.orElse(Instant.MAX)));
+        for (Turnover each : turnovers.subList(0, Math.min(turnovers.size(), TURNOVERS_MAX))) {
+            taken.add(TakenPeriod.of(each));
+        }
+        taken.sort(BY_START);
+        taken.replaceAll(each -> sharedPeriods.computeIfAbsent(each, Function.identity()));
+        return new SeatTimes(isHeld, freeUntil, List.copyOf(taken), moreTakenFrom);
+    }
+
+    private static boolean isHeld(List<TakenPeriod> next, Instant now) {
+        for (TakenPeriod each : next) {
+            if (each.reason().isReservation()) {
+                return !each.slot().start().isAfter(now);
+            }
+        }
+        return false;
+    }
+
+    /** @param next the upcoming periods. Their number is limited, so they may not reach a window far in the future */
+    private static Optional<Instant> nextTaken(SeatSchedule seat, Instant freeFrom, List<TakenPeriod> next) {
+        for (TakenPeriod each : next) {
+            if (!each.slot().start().isBefore(freeFrom)) {
+                return Optional.of(each.slot().start());
+            }
+        }
+        List<TakenPeriod> later = next.size() <= TAKEN_PERIODS_MAX ? List.of() : takenPeriodsAfter(seat, freeFrom, 1);
+        return later.isEmpty()
+                ? Optional.empty()
+                : Optional.of(later.getFirst().slot().start());
     }
 
     private static Optional<Instant> firstTurnoverStart(SeatSchedule seat, Slot period) {
-        return seat.turnoversDuring(period).stream()
-                .map(each -> each.slot().start())
-                .filter(period::contains)
-                .findFirst();
-    }
-
-    private static List<TakenPeriod> withTurnovers(List<TakenPeriod> periods, List<Turnover> turnovers) {
-        return turnovers.isEmpty()
-                ? periods
-                : Stream.concat(
-                                periods.stream(),
-                                turnovers.stream().limit(TURNOVERS_MAX).map(TakenPeriod::of))
-                        .sorted(Comparator.comparing(each -> each.slot().start()))
-                        .toList();
-    }
-
-    // Returns when the seat is next taken after freeFrom. Used when `next`, the list of upcoming taken periods, has no
-    // such period. That list has a limited length, so it may not reach a window far in the future. Returns empty
-    // without searching if the list is complete.
-    private static Optional<Instant> nextTakenBeyondList(SeatSchedule seat, Instant freeFrom, List<TakenPeriod> next) {
-        return next.size() <= TAKEN_PERIODS_MAX
-                ? Optional.empty()
-                : takenPeriodsAfter(seat, freeFrom, 1).stream()
-                        .map(each -> each.slot().start())
-                        .findFirst();
+        for (Turnover each : seat.turnoversDuring(period)) {
+            if (period.contains(each.slot().start())) {
+                return Optional.of(each.slot().start());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the parts of a period in which the seat is not taken, in order. */
@@ -130,19 +139,23 @@ public record SeatTimes(
         return period.withoutAll(Stream.of(
                         seat.reservationsDuring(period).stream().map(TakenPeriod::of),
                         seat.turnoversDuring(period).stream().map(TakenPeriod::of),
-                        blockedPeriods(seat))
+                        blockedPeriods(seat).stream())
                 .flatMap(periods -> periods)
                 .map(TakenPeriod::slot)
                 .toList());
     }
 
+    /** Returns a list that the caller may change. */
     private static List<TakenPeriod> takenPeriodsAfter(SeatSchedule seat, Instant moment, int max) {
-        return Stream.concat(
-                        seat.reservationsEndingAfter(moment, max).stream().map(TakenPeriod::of), blockedPeriods(seat))
-                .filter(each -> each.slot().end().isAfter(moment))
-                .sorted(Comparator.comparing(each -> each.slot().start()))
-                .limit(max)
-                .toList();
+        List<TakenPeriod> periods = new ArrayList<>();
+        for (Reservation each : seat.reservationsEndingAfter(moment, max)) {
+            periods.add(TakenPeriod.of(each));
+        }
+        periods.addAll(blockedPeriods(seat));
+        periods.removeIf(each -> !each.slot().end().isAfter(moment));
+        periods.sort(BY_START);
+        periods.subList(Math.min(max, periods.size()), periods.size()).clear();
+        return periods;
     }
 
     /**
@@ -165,20 +178,21 @@ public record SeatTimes(
      * Returns the periods in which the seat is unavailable although it is not reserved: it is closed, lent, offered to
      * a user on the waitlist, or in use after an early check-in.
      */
-    static Stream<TakenPeriod> blockedPeriods(SeatSchedule seat) {
+    static List<TakenPeriod> blockedPeriods(SeatSchedule seat) {
+        List<TakenPeriod> periods = new ArrayList<>();
+        for (Slot slot : seat.heldPeriods()) {
+            periods.add(new TakenPeriod(slot, isEarlyUse(seat, slot) ? Reason.PRESENT : Reason.OFFERED));
+        }
         SeatDetails details = seat.seat().details();
-        Stream<TakenPeriod> unreservable = Stream.concat(
-                details.closings().stream().map(closing -> new TakenPeriod(closing.slot(), Reason.CLOSED)),
-                details.lent().stream().map(slot -> new TakenPeriod(slot, Reason.LENT)));
-        return Stream.concat(
-                seat.heldPeriods().stream()
-                        .map(slot -> new TakenPeriod(slot, isEarlyUse(seat, slot) ? Reason.PRESENT : Reason.OFFERED)),
-                unreservable);
+        details.closings().forEach(closing -> periods.add(new TakenPeriod(closing.slot(), Reason.CLOSED)));
+        details.lent().forEach(slot -> periods.add(new TakenPeriod(slot, Reason.LENT)));
+        return periods;
     }
 
     /** Returns whether the seat is occupied at the given time because of an early check-in. */
     static boolean isUsedEarly(SeatSchedule seat, Instant moment) {
-        return seat.heldPeriods().stream().anyMatch(slot -> slot.contains(moment) && isEarlyUse(seat, slot));
+        return !seat.heldPeriods().isEmpty()
+                && seat.heldPeriods().stream().anyMatch(slot -> slot.contains(moment) && isEarlyUse(seat, slot));
     }
 
     private static boolean isEarlyUse(SeatSchedule seat, Slot heldPeriod) {

@@ -10,6 +10,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.integration.cache.CachedAnswer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,12 +22,13 @@ record SeatViews(Instant now, Calendars calendars) {
     /** Returns the current views of the seats, including their {@link SeatTimes}. */
     List<Seats.SeatView> viewsWithTimes(List<SeatSchedule> seats) {
         var open = new OpeningHoursCheck(calendars, now, Optional.empty());
+        var periods = new HashMap<SeatTimes.TakenPeriod, SeatTimes.TakenPeriod>();
         return seats.stream()
                 .map(seat -> view(
                         seat,
                         seat.occupancyAt(now),
                         Optional.empty(),
-                        Optional.of(SeatTimes.of(seat, now, Optional.empty())),
+                        Optional.of(SeatTimes.of(seat, now, Optional.empty(), periods)),
                         open.isOpen(seat.seat())))
                 .toList();
     }
@@ -56,24 +58,30 @@ record SeatViews(Instant now, Calendars calendars) {
     }
 
     /**
-     * Returns the matching seats, ordered by id. The answer expires when a seat is taken or freed, or a place opens or
-     * closes.
+     * Returns the matching seats of the range, ordered by id. The answer expires when a seat is taken or freed, or a
+     * place opens or closes.
      */
     CachedAnswer<SeatList> find(Timetable timetable, SeatQuery.Find query, long version) {
         var found = new ArrayList<Seats.SeatView>();
         Instant validFrom = Instant.MIN;
         Instant validUntil = Instant.MAX;
         var open = new OpeningHoursCheck(calendars, now, query.window());
+        var periods = new HashMap<SeatTimes.TakenPeriod, SeatTimes.TakenPeriod>();
         for (SeatSchedule seat : timetable.seats()) {
-            if (!query.filter().matches(seat.seat())) {
+            if (found.size() == query.range().seatsMax()) {
+                break;
+            }
+            if (seat.seat().number() <= query.range().afterId()
+                    || !query.filter().matches(seat.seat())) {
                 continue;
             }
             SeatOccupancy occupancy = seat.occupancyAt(now);
             Slot stablePeriod = occupancy.period();
             validFrom = stablePeriod.start().isAfter(validFrom) ? stablePeriod.start() : validFrom;
             validUntil = stablePeriod.end().isBefore(validUntil) ? stablePeriod.end() : validUntil;
-            Optional<SeatTimes> times =
-                    query.includesTimes() ? Optional.of(SeatTimes.of(seat, now, query.window())) : Optional.empty();
+            Optional<SeatTimes> times = query.includesTimes()
+                    ? Optional.of(SeatTimes.of(seat, now, query.window(), periods))
+                    : Optional.empty();
             Seats.SeatView view = view(seat, occupancy, query.window(), times, open.isOpen(seat.seat()));
             if (view.available() || !query.filter().availableOnly()) {
                 found.add(view);
