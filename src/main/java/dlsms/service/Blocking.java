@@ -1,12 +1,10 @@
 package dlsms.service;
 
-import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -18,11 +16,13 @@ public final class Blocking {
 
     private static final Logger LOG = LoggerFactory.getLogger(Blocking.class);
 
-    /** More than there are processors, so that a few long reports don't hold up the short lists. */
-    private static final int COMPUTE_THREADS_MAX = 4 * Runtime.getRuntime().availableProcessors();
+    private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
-    private static final ExecutorService COMPUTE_THREADS = Executors.newFixedThreadPool(
-            COMPUTE_THREADS_MAX, Threads.named("compute").factory());
+    /** Long enough for each step of a student's call. */
+    private static final Duration COMPUTE_TURN_MAX = Duration.ofMillis(50);
+
+    private static final ComputeThreads COMPUTE_THREADS =
+            new ComputeThreads(Math.ceilDiv(PROCESSORS, 2), COMPUTE_TURN_MAX, 4 * PROCESSORS);
 
     private Blocking() {}
 
@@ -43,10 +43,15 @@ public final class Blocking {
 
     /**
      * Runs work that keeps a processor or the disk busy for more than a millisecond, and waits for it. Virtual threads
-     * aren't preempted, so such work would hold up all other calls. See also {@link Threads}.
+     * aren't preempted, so such work would hold up all other calls. See also {@link ComputeThreads}.
      */
     public static <T> T compute(Supplier<T> work) {
-        return Thread.currentThread().isVirtual() ? await(COMPUTE_THREADS.submit(work::get)) : work.get();
+        if (!Thread.currentThread().isVirtual()) {
+            return work.get();
+        }
+        var task = new FutureTask<>(work::get);
+        COMPUTE_THREADS.execute(task);
+        return await(task);
     }
 
     /** Like {@link #compute}, for a result that several calls share. */
@@ -56,7 +61,7 @@ public final class Blocking {
 
     /** Like {@link #compute}, for an event loop, which must not wait. The work must handle its own failures. */
     public static void startComputing(Runnable work) {
-        COMPUTE_THREADS.execute(logFailure(work));
+        COMPUTE_THREADS.executeNextStep(logFailure(work));
     }
 
     /** Waits for a future, and throws what has failed it. */
