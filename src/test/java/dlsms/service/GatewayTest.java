@@ -88,6 +88,21 @@ class GatewayTest {
         }
     }
 
+    @Test
+    void costlyReadWaitsOutsideItsTurnOnlyIfTheStateMayBeTooOld(@TempDir Path folder) {
+        try (var real = TestNode.withSampleData(folder)) {
+            Supplier<Call> call = () -> Call.bySystem("", Duration.ofMinutes(1));
+            Function<Call, Long> indexReadBefore =
+                    each -> real.gateway.readCostly(each, _ -> each.basis().index());
+            long applied = real.gateway.appliedIndex();
+
+            assertThat(indexReadBefore.apply(call.get())).isGreaterThanOrEqualTo(applied);
+            assertThat(indexReadBefore.apply(call.get().withLocalRead(applied))).isZero();
+            Call ahead = call.get().withTimeout(Duration.ofMillis(50)).withLocalRead(applied + 1_000_000);
+            assertThat(failure(() -> indexReadBefore.apply(ahead))).isInstanceOf(Failure.Unavailable.class);
+        }
+    }
+
     /** The command could precede the one that sets a new cluster's level, and would then stop every node. */
     @Test
     void emptyNodeProposesNoOrdinaryCommand() {
