@@ -187,16 +187,18 @@ public final class CalendarFile {
     private static byte[] serialize(ICalendar calendar) {
         var file = new ByteArrayOutputStream();
         Biweekly.write(calendar).foldLines(false).go().lines().forEach(line -> {
-            int lineOctets = 0;
-            for (int codePoint : line.codePoints().toArray()) {
-                byte[] character = Character.toString(codePoint).getBytes(StandardCharsets.UTF_8);
-                if (lineOctets + character.length > LINE_OCTETS_MAX) {
-                    file.writeBytes(new byte[] {'\r', '\n', ' '});
-                    lineOctets = 1;
+            byte[] octets = line.getBytes(StandardCharsets.UTF_8);
+            int start = 0;
+            for (int room = LINE_OCTETS_MAX; octets.length - start > room; room = LINE_OCTETS_MAX - 1) {
+                int end = start + room;
+                while ((octets[end] & 0xc0) == 0x80) { // continues a character
+                    end--;
                 }
-                file.writeBytes(character);
-                lineOctets += character.length;
+                file.write(octets, start, end - start);
+                file.writeBytes(new byte[] {'\r', '\n', ' '});
+                start = end;
             }
+            file.write(octets, start, octets.length - start);
             file.writeBytes(new byte[] {'\r', '\n'});
         });
         return file.toByteArray();
