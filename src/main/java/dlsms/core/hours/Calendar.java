@@ -22,8 +22,10 @@ public final class Calendar {
 
     private static final long SECONDS_PER_DAY = 86_400;
 
-    /** The day cache's size. Users seldom reserve more days ahead than this. */
-    private static final int DAY_CACHE_SIZE = 64;
+    private static final long MILLIS_PER_DAY = SECONDS_PER_DAY * 1_000;
+
+    /** The day cache's size. It holds a series that lasts a year, whose quotas look at its dates again and again. */
+    private static final int DAY_CACHE_SIZE = 512;
 
     private final ZoneOffsets zone;
     private final List<Hours> hoursNarrowestFirst;
@@ -99,6 +101,15 @@ public final class Calendar {
      */
     public Instant nextStep(Instant moment, int minutes) {
         long step = Duration.ofMinutes(minutes).toMillis();
+        long millisOfDay = millisOfDay(moment);
+        if (millisOfDay % step == 0) {
+            return moment;
+        }
+        long stepMillis = Math.min(Math.ceilDiv(millisOfDay, step) * step, MILLIS_PER_DAY);
+        Instant direct = moment.plusMillis(stepMillis - millisOfDay).truncatedTo(ChronoUnit.MILLIS);
+        if (millisOfDay(direct) == stepMillis % MILLIS_PER_DAY) { // the offset hasn't changed
+            return direct;
+        }
         Instant next = moment;
         while (millisOfDay(next) % step != 0) { // the offset may change at any minute
             next = next.plusMillis(MILLIS_PER_MINUTE - millisOfDay(next) % MILLIS_PER_MINUTE)

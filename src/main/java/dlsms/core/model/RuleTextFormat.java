@@ -28,6 +28,8 @@ public enum RuleTextFormat {
     /** The maximum number of items in a list. */
     public static final int ITEMS_MAX = 100;
 
+    private static final Pattern DAY_OF_YEAR = Pattern.compile("[0-9]{1,2}-[0-9]{1,2}");
+
     private static final String SEPARATOR = ", ";
     private static final int SUSPENSION_DAYS_MAX = 366;
     private static final int NETWORK_CHARS_MAX = 50;
@@ -117,7 +119,7 @@ public enum RuleTextFormat {
 
     /** Reads an item of {@link #DAYS_OF_YEAR}. */
     public static Optional<MonthDay> parseDayOfYear(String item) {
-        if (!item.matches("[0-9]{1,2}-[0-9]{1,2}")) {
+        if (!DAY_OF_YEAR.matcher(item).matches()) {
             return Optional.empty();
         }
         String[] parts = item.split("-");

@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CalendarTest {
@@ -52,6 +54,25 @@ class CalendarTest {
         assertThat(Calendar.ALWAYS_OPEN.openUntil(at("2026-03-02T03:00:00Z"), at("2030-03-02T03:00:00Z")))
                 .isEqualTo(at("2030-03-02T03:00:00Z"));
         assertThat(Calendar.ALWAYS_OPEN.nextOpening(at("2026-03-02T03:00:00Z"))).isEmpty();
+    }
+
+    @Test
+    void nextStepIsTheFirstMatchingLocalMinuteEvenWhenTheClocksChange() {
+        var calendar = new Calendar(BERLIN, List.of());
+        for (String eve : List.of("2026-03-28T20:00:00.5Z", "2026-10-24T20:00:00.5Z")) {
+            for (int step : List.of(1, 15, 25, 90, 120, 1_000)) {
+                for (int minutes = 0; minutes < 420; minutes += 7) {
+                    Instant moment = at(eve).plus(Duration.ofMinutes(minutes));
+                    Instant expected = Stream.iterate(moment.plusMillis(59_500), next -> next.plusSeconds(60))
+                            .filter(next -> calendar.toLocal(next).get(ChronoField.MINUTE_OF_DAY) % step == 0)
+                            .findFirst()
+                            .orElseThrow();
+
+                    assertThat(calendar.nextStep(moment, step)).isEqualTo(expected);
+                    assertThat(calendar.nextStep(expected, step)).isEqualTo(expected);
+                }
+            }
+        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -14,6 +13,8 @@ import java.util.Optional;
  * @param isAfter whether the turnover follows the use
  */
 public record Turnover(Use use, int minutes, boolean isAfter) {
+
+    private static final long SECONDS_PER_MINUTE = 60;
 
     /**
      * A period in which a user has a seat.
@@ -28,10 +29,10 @@ public record Turnover(Use use, int minutes, boolean isAfter) {
     }
 
     public Slot slot() {
-        Slot whole = pad(use.slot(), minutes);
+        Slot used = use.slot();
         return isAfter
-                ? new Slot(use.slot().end(), whole.end())
-                : new Slot(whole.start(), use.slot().start());
+                ? new Slot(used.end(), paddedEnd(used.end(), minutes))
+                : new Slot(paddedStart(used.start(), minutes), used.start());
     }
 
     /** Returns whether the turnover keeps this user out. Nobody needs one between their own reservations. */
@@ -41,10 +42,16 @@ public record Turnover(Use use, int minutes, boolean isAfter) {
 
     /** Adds both turnovers to a slot. They grow to full minutes, so that the times that pages show can be reserved. */
     public static Slot pad(Slot slot, int minutes) {
-        if (minutes == 0) {
-            return slot;
-        }
-        Instant lastMoment = slot.end().plus(Duration.ofMinutes(minutes + 1)).minusNanos(1);
-        return new Slot(slot.start().minus(Duration.ofMinutes(minutes)), lastMoment).truncatedToMinutes();
+        return minutes == 0 ? slot : new Slot(paddedStart(slot.start(), minutes), paddedEnd(slot.end(), minutes));
+    }
+
+    private static Instant paddedStart(Instant start, int minutes) {
+        long minute = Math.floorDiv(start.getEpochSecond(), SECONDS_PER_MINUTE);
+        return Instant.ofEpochSecond((minute - minutes) * SECONDS_PER_MINUTE);
+    }
+
+    private static Instant paddedEnd(Instant end, int minutes) {
+        long minute = Math.ceilDiv(end.getEpochSecond() + (end.getNano() == 0 ? 0 : 1), SECONDS_PER_MINUTE);
+        return Instant.ofEpochSecond((minute + minutes) * SECONDS_PER_MINUTE);
     }
 }

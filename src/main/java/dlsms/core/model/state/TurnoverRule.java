@@ -45,10 +45,11 @@ public final class TurnoverRule {
             return 0;
         }
         LocalDate day = calendar.openingDay(slot.start());
-        return sources.stream()
-                .filter(each -> each.terms().appliesOn(day))
-                .findFirst()
-                .map(each -> each.get(BookingRule.TURNOVER_MINUTES))
-                .orElse(0);
+        for (BookingRules each : sources) {
+            if (each.terms().appliesOn(day)) {
+                return each.get(BookingRule.TURNOVER_MINUTES);
+            }
+        }
+        return 0;
     }
 }

@@ -3,6 +3,7 @@ package dlsms.core.model.value;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,17 +26,31 @@ public record Slot(Instant start, Instant end) {
 
     /** Returns the parts of this slot that lie outside the other slot: zero, one or two. */
     public Stream<Slot> without(Slot other) {
-        return overlaps(other)
-                ? Stream.of(new Slot(start, other.start), new Slot(other.end, end))
-                        .filter(part -> part.start.isBefore(part.end))
-                : Stream.of(this);
+        return other.removeFrom(List.of(this)).stream();
     }
 
     /** Returns the parts of this slot that lie outside all the others, in order. */
     public List<Slot> withoutAll(List<Slot> others) {
         List<Slot> parts = List.of(this);
         for (Slot other : others) {
-            parts = parts.stream().flatMap(part -> part.without(other)).toList();
+            parts = other.removeFrom(parts);
+        }
+        return List.copyOf(parts);
+    }
+
+    private List<Slot> removeFrom(List<Slot> slots) {
+        List<Slot> parts = new ArrayList<>();
+        for (Slot slot : slots) {
+            if (!slot.overlaps(this)) {
+                parts.add(slot);
+                continue;
+            }
+            if (slot.start.isBefore(start)) {
+                parts.add(new Slot(slot.start, start));
+            }
+            if (end.isBefore(slot.end)) {
+                parts.add(new Slot(end, slot.end));
+            }
         }
         return parts;
     }

@@ -4,6 +4,7 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LiveReservation;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.BookingAttempt;
@@ -34,8 +35,11 @@ final class OpenTimeLimit {
         }
         Instant now = attempt.now();
         List<Slot> held = new ArrayList<>();
-        BookingRuleChecks.openReservationSlots(now, LimitCoverage.reservations(attempt, LIMIT))
-                .forEach(held::add);
+        for (LiveReservation each : LimitCoverage.reservations(attempt, LIMIT)) {
+            if (each.status().isOpen() && each.end() > Micros.of(now)) {
+                held.add(new Slot(Micros.toInstant(each.start()), Micros.toInstant(each.end())));
+            }
+        }
         if (attempt.path() == BookingPath.EXTEND) {
             held.add(attempt.replacedReservation().slot());
         }
@@ -73,9 +77,11 @@ final class OpenTimeLimit {
     }
 
     private static long remainingMicros(List<Slot> slots, Instant moment) {
-        return slots.stream()
-                .mapToLong(slot -> slot.from(moment).lengthMicros())
-                .sum();
+        long micros = 0;
+        for (Slot slot : slots) {
+            micros += slot.from(moment).lengthMicros();
+        }
+        return micros;
     }
 
     /** Returns the first full minute of the period at which no more than the allowed time remains of the slots. */

@@ -32,13 +32,18 @@ public record ShortestStays(Policy policy, Calendar calendar, BookingRules rules
         if (BookingRuleChecks.checkGroup(rules).isPresent() || rules.allowsOnlyWalkIns()) {
             return List.of();
         }
+        boolean hasDeadline =
+                DeadlineRules.latestRequestTime(rules, calendar, now).isPresent();
         Stream<Slot> later = OpeningPeriods.openParts(calendar, period).stream()
                 .flatMap(open -> hasFixedSlots() ? inSlots(open) : withStarts(open, steps(open.start(), open.end())))
-                .filter(stay -> stay.start().isAfter(now)
-                        && DeadlineRules.latestRequestTime(rules, calendar, stay.start()).stream()
-                                .noneMatch(now::isAfter));
+                .filter(stay -> stay.start().isAfter(now) && !(hasDeadline && isTooLate(stay, now)));
         return Stream.concat(period.contains(now) ? immediate(now).stream() : Stream.empty(), later)
                 .toList();
+    }
+
+    private boolean isTooLate(Slot stay, Instant now) {
+        return now.isAfter(
+                DeadlineRules.latestRequestTime(rules, calendar, stay.start()).orElseThrow());
     }
 
     /** Returns some stays that start in an opening period, among them the first and the last. */
@@ -97,7 +102,7 @@ public record ShortestStays(Policy policy, Calendar calendar, BookingRules rules
 
     /** Checks everything but the fixed slots, from which the stay is made if there are any. */
     private boolean isAllowed(Slot stay, Instant now) {
-        return stay.length().isPositive()
+        return stay.end().isAfter(stay.start())
                 && BookingRuleChecks.checkLengthAndStart(rules, calendar, stay, now)
                         .isEmpty()
                 && policy.checkLength(stay, calendar, now).isEmpty()
