@@ -2,7 +2,7 @@ package dlsms.client;
 
 import java.util.function.Supplier;
 
-/** Runs a client's call with all its retries, for example to show meanwhile that it is under way. */
+/** Wraps each call of a client, including its retries. The command line uses it to show progress. */
 public interface CallWrapper {
 
     CallWrapper NONE = Supplier::get;

@@ -136,12 +136,14 @@ public record BookingRules(
         return new BookingRules(number, scope, values, terms, times);
     }
 
-    /** Returns these rules overridden by the rules of a narrower scope. */
-    public BookingRules overriddenBy(BookingRules narrower) {
+    /** Returns these rules overridden by the others. A later one overrides an earlier one. */
+    public BookingRules overriddenBy(List<BookingRules> others) {
         var allValues = new TreeMap<>(values);
-        allValues.putAll(narrower.values);
         var allTexts = new TreeMap<>(terms.texts());
-        allTexts.putAll(narrower.terms.texts());
+        for (BookingRules each : others) {
+            allValues.putAll(each.values);
+            allTexts.putAll(each.terms.texts());
+        }
         return new BookingRules(number, scope, allValues, new RuleTerms(allTexts, Optional.empty(), ""), since);
     }
 

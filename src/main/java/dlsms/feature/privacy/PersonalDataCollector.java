@@ -1,5 +1,6 @@
 package dlsms.feature.privacy;
 
+import dlsms.feature.reservations.Reservations.LiveReservations;
 import dlsms.core.model.Announcement;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
@@ -80,53 +81,45 @@ public final class PersonalDataCollector {
      */
     public record LoanRecords(List<Loans.LoanView> loans, List<ApplicationView> applications, boolean isComplete) {}
 
-    /** The reservations that are in memory. */
-    private record InMemoryData(Reservations.LiveReservations ownReservations, List<Reservation> invitations) {}
-
-    /** The reservations from memory and disk, before their seats and people are looked up. */
-    private record ScanResult(List<Reservation> ownReservations, List<Reservation> invitations) {}
+    /** A person's own reservations and their invitations, before the seats and people are looked up. */
+    private record Found<T>(T own, T invitations) {}
 
     public PersonalRecords collect(Call call, UserId user) {
         Inputs.check(Inputs.checkMayQueryUser(call, user));
-        InMemoryData live = gateway.read(call, state -> readInMemory(state, user))
-                .orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
-        ScanResult scan = Blocking.compute(() -> addPastReservations(user, live));
+        Found<LiveReservations> live = gateway.read(call, state -> readLive(state, user));
+        Found<List<Reservation>> all = Blocking.compute(() -> addPast(user, live));
         Call localCall = call.withLocalRead();
         List<PersonalNotice> receivedNotices = notices.list(localCall, user, NoticeList.CACHED_NOTICES_MAX);
-        return gateway.read(localCall, state -> {
-            User account = state.user(user).orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
-            return toRecords(state, account, scan, receivedNotices, loanRecords(state, call, user));
-        });
+        return gateway.read(localCall, state -> toRecords(state, requireAccount(state, user), all, receivedNotices, loanRecords(state, call, user)));
     }
 
-    private static Optional<InMemoryData> readInMemory(LibraryState state, UserId user) {
-        return state.user(user)
-                .map(any -> new InMemoryData(
-                        Reservations.LiveReservations.of(state, user),
-                        Stream.concat(
-                                        state.parties().invitationsOf(user).stream(),
-                                        state.parties().completedMeetingsOf(user))
-                                .toList()));
+    private static User requireAccount(LibraryState state, UserId user) {
+        return state.user(user).orElseThrow(() -> new FailureException(Refusal.ACCOUNT_UNKNOWN));
     }
 
-    private ScanResult addPastReservations(UserId user, InMemoryData live) {
-        List<Reservation> ownReservations =
-                live.ownReservations().mergeWith(gateway.machine().readPastReservationsOf(user, RESERVATIONS_MAX + 1));
-        List<Reservation> pastInvitations = gateway.machine()
-                .history()
-                .invitationsOf(user, live.ownReservations().lastReservationId(), RESERVATIONS_MAX + 1);
-        var invitations = new TreeMap<Integer, Reservation>();
-        Stream.concat(live.invitations().stream(), pastInvitations.stream())
-                .forEach(each -> invitations.putIfAbsent(each.number(), each));
-        return new ScanResult(ownReservations, List.copyOf(invitations.values()));
+    private static Found<LiveReservations> readLive(LibraryState state, UserId user) {
+        requireAccount(state, user);
+        var own = LiveReservations.of(state, user);
+        List<Reservation> invitations = Stream.concat(
+                        state.parties().invitationsOf(user).stream(),
+                        state.parties().completedMeetingsOf(user))
+                .toList();
+        return new Found<>(own, new LiveReservations(invitations, own.lastReservationId()));
+    }
+
+    private Found<List<Reservation>> addPast(UserId user, Found<LiveReservations> live) {
+        List<Reservation> own = gateway.machine().readPastReservationsOf(user, RESERVATIONS_MAX + 1);
+        List<Reservation> invitations =
+                gateway.machine().history().invitationsOf(user, live.own().lastReservationId(), RESERVATIONS_MAX + 1);
+        return new Found<>(live.own().mergeWith(own), live.invitations().mergeWith(invitations));
     }
 
     private PersonalRecords toRecords(
-            LibraryState state, User user, ScanResult scan, List<PersonalNotice> receivedNotices, LoanRecords lending) {
+            LibraryState state, User user, Found<List<Reservation>> all, List<PersonalNotice> receivedNotices, LoanRecords lending) {
         return new PersonalRecords(
                 user,
-                toListing(state, scan.ownReservations()),
-                toListing(state, scan.invitations()),
+                toListing(state, all.own()),
+                toListing(state, all.invitations()),
                 state.waitlistOf(user.id()).stream()
                         .map(entry -> Waitlist.EntryView.of(state, entry, gateway.now()))
                         .toList(),

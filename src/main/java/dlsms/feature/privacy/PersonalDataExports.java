@@ -16,9 +16,8 @@ public final class PersonalDataExports {
     public static final int AUDIT_ROWS_MAX = 10_000;
 
     /**
-     * The maximum number of concurrent exports per node. The first after a start reads the whole history.
-     * Users and staff have separate limits, so that students' exports cannot block an export by
-     * staff.
+     * The maximum number of concurrent exports per node. It is low because the first export after a start reads the
+     * whole history. Students and staff have separate limits, so that students cannot block the staff's exports.
      */
     private static final int CONCURRENT_EXPORTS_MAX = 1;
 

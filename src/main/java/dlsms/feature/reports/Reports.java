@@ -182,7 +182,7 @@ public final class Reports {
                     state.timetable(),
                     BranchHistory.Present.of(state, branch),
                     state.places().details(),
-                    state.rules().resolve(new Scope(branch, ""), now).firstWeekday(),
+                    state.rules().at(new Scope(branch, ""), now).firstWeekday(),
                     state.lastIds().reservation(),
                     state.users(),
                     LoanCounts.of(state.loans(), branch, now),

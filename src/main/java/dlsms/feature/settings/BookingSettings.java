@@ -106,7 +106,7 @@ public final class BookingSettings {
             return command;
         }
         BookingRules merged = stored.get()
-                .overriddenBy(new BookingRules(0, command.scope(), command.values(), terms, new TreeMap<>()));
+                .overriddenBy(List.of(new BookingRules(0, command.scope(), command.values(), terms, new TreeMap<>())));
         String explanation =
                 terms.explanation().isEmpty() ? stored.get().terms().explanation() : terms.explanation();
         return new LibraryCommand.SetBookingRules(

@@ -32,7 +32,7 @@ final class LiveReservations {
     private final ReservationDetails[] recentDetails = new ReservationDetails[RECENT_DETAILS_MAX]; // by hash code
 
     LiveReservations(Policy policy) {
-        this.noShowGraceMicros = policy.noShowGrace().toNanos() / 1_000;
+        this.noShowGraceMicros = Micros.of(policy.noShowGrace());
         this.bySeat = new ReservationsBySeat(Optional.empty());
         this.parties = new PartyIndex();
         this.byId = new NumberMap<>();

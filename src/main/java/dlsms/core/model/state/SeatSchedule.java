@@ -70,7 +70,7 @@ public final class SeatSchedule {
         if (!turnoverRule.isSet()) {
             return List.of();
         }
-        long reach = TURNOVER_REACH.toNanos() / 1_000;
+        long reach = Micros.of(TURNOVER_REACH);
         // Micros.of clamps a period without a start or an end to the range of a long.
         long from = Math.max(Micros.of(period.start()), Long.MIN_VALUE + reach) - reach;
         long until = Math.min(Micros.of(period.end()), Long.MAX_VALUE - reach) + reach;

@@ -1,5 +1,6 @@
 package dlsms.core.model.value;
 
+import java.time.Duration;
 import java.time.Instant;
 
 /** Converts times to and from microseconds since 1970, the format used on disk and in memory. */
@@ -21,6 +22,11 @@ public final class Micros {
             return Long.MIN_VALUE;
         }
         return seconds * PER_SECOND + moment.getNano() / NANOS_PER_MICRO;
+    }
+
+    /** Converts a duration to microseconds. Truncates nanoseconds. */
+    public static long of(Duration length) {
+        return length.getSeconds() * PER_SECOND + length.getNano() / NANOS_PER_MICRO;
     }
 
     public static Instant toInstant(long micros) {

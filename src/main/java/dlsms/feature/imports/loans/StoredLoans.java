@@ -1,5 +1,6 @@
 package dlsms.feature.imports.loans;
 
+import dlsms.core.model.state.UserTable;
 import dlsms.core.model.Loan;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.RuleTerms;
@@ -66,11 +67,7 @@ final class StoredLoans {
     }
 
     private Optional<String> studentId(UserId id) {
-        return stateCopy
-                .users()
-                .get(id.value())
-                .filter(user -> !user.isErased())
-                .map(User::studentId);
+        return UserTable.findAccount(stateCopy.users(), id).map(User::studentId);
     }
 
     private Optional<Seat> seatOf(LoanPlace place) {

@@ -1,5 +1,6 @@
 package dlsms.feature.imports.reservations;
 
+import dlsms.core.model.state.UserTable;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.User;
@@ -32,11 +33,7 @@ final class ExportedRows {
 
     /** Returns an empty string for anonymized reservations and erased accounts. */
     String studentId(UserId id) {
-        return findAccount(id).map(User::studentId).orElse("");
-    }
-
-    private Optional<User> findAccount(UserId id) {
-        return users.get(id.value()).filter(user -> !user.isErased());
+        return UserTable.findAccount(users, id).map(User::studentId).orElse("");
     }
 
     Row toRow(Reservation reservation) {
@@ -47,7 +44,7 @@ final class ExportedRows {
         UnaryOperator<Instant> capAtEnd =
                 time -> time.isAfter(row.slot().end()) ? row.slot().end() : time;
         return new Row(
-                findAccount(row.user()).isPresent() ? row.user() : Reservation.ANONYMOUS_USER,
+                UserTable.findAccount(users, row.user()).isPresent() ? row.user() : Reservation.ANONYMOUS_USER,
                 row.seat(),
                 row.slot(),
                 row.status().isOpen() ? Status.CONFIRMED : row.status(),

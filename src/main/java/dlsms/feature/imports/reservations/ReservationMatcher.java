@@ -1,5 +1,6 @@
 package dlsms.feature.imports.reservations;
 
+import dlsms.core.model.value.Micros;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.command.ImportReservations.Extras;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class ReservationMatcher {
 
-    private static final long LENGTH_MICROS_MAX = TimeUnit.MICROSECONDS.convert(Policy.DEFAULT.reservationMax());
+    private static final long LENGTH_MICROS_MAX = Micros.of(Policy.DEFAULT.reservationMax());
 
     private final List<ReservationRow> entries;
     private final boolean hasStatusColumn;

@@ -401,7 +401,7 @@ class TurnoverTest {
     void groupIsShownTheTurnoverThatAppliesToIt() {
         campus.sets("{group: doctoral, turnover_minutes: 0, minutes_max: 600}");
 
-        BookingRules shown = state.rules().resolve(new Scope("Main", "Rooms", "doctoral"), campus.library.now());
+        BookingRules shown = state.rules().at(new Scope("Main", "Rooms", "doctoral"), campus.library.now());
 
         assertThat(shown.value(BookingRule.TURNOVER_MINUTES)).contains(15);
         assertThat(shown.value(BookingRule.MINUTES_MAX)).contains(600);
