@@ -151,7 +151,9 @@ final class SeatLists {
         if (stateCopy.seats().size() <= INLINE_SEATS_MAX) {
             return query.answer(stateCopy.seats(), stateCopy.views(), stateCopy.version());
         }
-        cooldowns.computeIfAbsent(originalQuery, this::startCooldown);
+        if (query instanceof SeatQuery.Find) { // only staff change the branches, and they wait for the result
+            cooldowns.computeIfAbsent(originalQuery, this::startCooldown);
+        }
         return Blocking.compute(() -> query.answer(stateCopy.seats(), stateCopy.views(), stateCopy.version()));
     }
 

@@ -86,6 +86,14 @@ class SeatListsTest {
         assertThat(pauses).isEmpty();
     }
 
+    @Test
+    void branchesAreListedAgainWithoutDelay() {
+        addSeats(200);
+        lists.query(call(Duration.ofSeconds(20)), new SeatQuery.Branches());
+
+        assertThat(pauses).isEmpty();
+    }
+
     private void addSeats(int count) {
         for (int added = 0; added < count; added++) {
             var command = new LibraryCommand.AddSeat("Attic", "Under the roof", true, true, false);
