@@ -117,6 +117,16 @@ public record BookingRules(
         return Stream.concat(values.keySet().stream(), terms.texts().keySet().stream());
     }
 
+    /** Returns the rules that have another value in the other record, or that only one of the two sets. */
+    public Stream<BookingRule> rulesThatDifferFrom(BookingRules other) {
+        return Stream.concat(rules(), other.rules()).distinct().filter(rule -> !hasSameValue(rule, other));
+    }
+
+    private boolean hasSameValue(BookingRule rule, BookingRules other) {
+        return value(rule).equals(other.value(rule))
+                && Objects.equals(terms.texts().get(rule), other.terms.texts().get(rule));
+    }
+
     public boolean isEmpty() {
         return values.isEmpty() && terms.texts().isEmpty();
     }
@@ -127,9 +137,7 @@ public record BookingRules(
      */
     public BookingRules withChangeTimes(Optional<BookingRules> before, Instant now) {
         var times = new TreeMap<BookingRule, Instant>();
-        rules().forEach(rule -> before.filter(old -> old.value(rule).equals(value(rule))
-                        && Objects.equals(
-                                old.terms.texts().get(rule), terms.texts().get(rule)))
+        rules().forEach(rule -> before.filter(old -> hasSameValue(rule, old))
                 .ifPresentOrElse(
                         old -> Optional.ofNullable(old.since.get(rule)).ifPresent(time -> times.put(rule, time)),
                         () -> times.put(rule, now)));

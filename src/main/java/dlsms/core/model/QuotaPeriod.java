@@ -17,6 +17,11 @@ public enum QuotaPeriod {
 
     public static final List<QuotaPeriod> ALL = List.of(values());
 
+    /** Caches the term that was looked up last. It needs no lock, because it is immutable and checked before use. */
+    private static Term lastTerm;
+
+    private record Term(String starts, RuleTerms.Days days) {}
+
     private final BookingRule minutesRule;
     private final BookingRule reservationsRule;
     private final int daysMax;
@@ -72,9 +77,21 @@ public enum QuotaPeriod {
     }
 
     private static RuleTerms.Days termContaining(LocalDate day, BookingRules rules) {
+        String text = rules.textValue(BookingRule.TERM_STARTS).orElse("01-01");
+        Term term = lastTerm;
+        if (term == null
+                || !term.starts().equals(text)
+                || day.isBefore(term.days().first())
+                || day.isAfter(term.days().last())) {
+            term = new Term(text, findTerm(day, text));
+            lastTerm = term;
+        }
+        return term.days();
+    }
+
+    private static RuleTerms.Days findTerm(LocalDate day, String text) {
         var starts = new TreeSet<LocalDate>();
-        for (String item : RuleTextFormat.splitItems(
-                rules.textValue(BookingRule.TERM_STARTS).orElse("01-01"))) {
+        for (String item : RuleTextFormat.splitItems(text)) {
             MonthDay start = RuleTextFormat.parseDayOfYear(item).orElseThrow();
             IntStream.rangeClosed(-1, 1).forEach(years -> starts.add(start.atYear(day.getYear() + years)));
         }

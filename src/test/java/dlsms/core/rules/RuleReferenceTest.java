@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.RuleTerms;
 import dlsms.core.model.RuleTextFormat;
+import dlsms.core.model.Scope;
 import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.eligibility.Requirement;
+import dlsms.core.rules.waitlist.ChangeExtent;
 import dlsms.docs.GeneratedPage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -89,6 +96,32 @@ class RuleReferenceTest {
                 .map(RuleReferenceTest::requirementRow)
                 .collect(Collectors.joining());
         GeneratedPage.assertCurrent(CHECKS, RuleReferenceTest.class, REQUIREMENTS + rows);
+    }
+
+    @Test
+    void waitingUsersAreCheckedAgainAfterAChangeOfAnyRuleInTheTable() {
+        for (BookingRule rule : BookingRule.values()) {
+            if (requirementOf(rule).isPresent()) {
+                assertThat(ChangeExtent.mayAffectEligibility(changeOf(rule)))
+                        .as(rule.field())
+                        .isTrue();
+            }
+        }
+        assertThat(ChangeExtent.mayAffectEligibility(changeOf(BookingRule.AWAY_MINUTES)))
+                .isFalse();
+    }
+
+    private static LibraryEvent.Changed changeOf(BookingRule rule) {
+        var values = new TreeMap<BookingRule, Integer>();
+        var ruleTexts = new TreeMap<BookingRule, String>();
+        if (rule.textFormat().isPresent()) {
+            ruleTexts.put(rule, "");
+        } else {
+            values.put(rule, rule.max());
+        }
+        var after =
+                new BookingRules(0, Scope.ALL, values, new RuleTerms(ruleTexts, Optional.empty(), ""), new TreeMap<>());
+        return LibraryEvent.Changed.updated(Cause.BOOKING_RULES_SET, BookingRules.NONE, after);
     }
 
     private String text(String key) {

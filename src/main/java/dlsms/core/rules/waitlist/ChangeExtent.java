@@ -1,5 +1,6 @@
 package dlsms.core.rules.waitlist;
 
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.CustomTexts;
 import dlsms.core.model.DailyDrawRecord;
@@ -17,8 +18,10 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.RuleContext;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -28,6 +31,22 @@ import java.util.stream.Stream;
  */
 public final class ChangeExtent {
     private static final Slot ALL_TIME = new Slot(Instant.MIN, Instant.MAX);
+
+    /** The rules that apply only once a seat is offered or reserved. They never decide who may have it. */
+    private static final Set<BookingRule> LATER_RULES = EnumSet.of(
+            BookingRule.OFFER_MINUTES,
+            BookingRule.CANCEL_BEFORE_MINUTES,
+            BookingRule.CHECK_IN_EARLY_MINUTES,
+            BookingRule.CHECK_IN_LATE_MINUTES,
+            BookingRule.NO_CHECK_IN,
+            BookingRule.PRESENCE,
+            BookingRule.PRESENCE_ON_RETURN,
+            BookingRule.NETWORKS,
+            BookingRule.AWAY_MINUTES,
+            BookingRule.MEAL_AWAY_MINUTES,
+            BookingRule.MEAL_FROM,
+            BookingRule.MEAL_UNTIL,
+            BookingRule.MEALTIMES);
 
     private final RuleContext context;
     private final Map<Scope, Slot> periodByPlace = new TreeMap<>();
@@ -51,7 +70,11 @@ public final class ChangeExtent {
             }
             case OpeningHours hours -> add(hours.scope(), FreedTime.periodOfChangedHours(context, changed));
             // A quota for one place changes what the quotas of other places count.
-            case BookingRules _ -> add(Scope.ALL, ALL_TIME);
+            case BookingRules _ -> {
+                if (mayAffectEligibility(changed)) {
+                    add(Scope.ALL, ALL_TIME);
+                }
+            }
             case Reservation _,
                     WaitlistEntry _,
                     User _,
@@ -64,6 +87,14 @@ public final class ChangeExtent {
 
     private void add(Scope place, Slot period) {
         periodByPlace.merge(place, period, Slot::union);
+    }
+
+    /** Returns whether a change of booking rules can admit or refuse a waitlist entry or a draw entry. */
+    public static boolean mayAffectEligibility(LibraryEvent.Changed changed) {
+        // Adding or removing a record can change which days and areas are checked separately.
+        return !(changed.before().orElse(null) instanceof BookingRules before)
+                || !(changed.after().orElse(null) instanceof BookingRules after)
+                || !before.rulesThatDifferFrom(after).allMatch(LATER_RULES::contains);
     }
 
     /**

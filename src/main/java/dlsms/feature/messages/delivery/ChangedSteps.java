@@ -18,12 +18,12 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Slot;
 import dlsms.core.notification.RuleChange;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -79,9 +79,9 @@ final class ChangedSteps {
      * room is left out, because its members learn about the check-in when it is confirmed.
      */
     static List<Reservation> candidates(Timetable timetable, RuleChange change) {
-        List<Scope> places = change.records().stream()
+        List<Reach> places = change.records().stream()
                 .filter(ChangedSteps::mayChangeSteps)
-                .map(changed -> ((PlaceRecord) changed.record()).scope())
+                .map(changed -> Reach.of(changed, change.time()))
                 .toList();
         return timetable.seats().stream()
                 .flatMap(seat -> reachedReservations(seat, change, places).stream())
@@ -92,12 +92,36 @@ final class ChangedSteps {
                 .toList();
     }
 
-    private static List<Reservation> reachedReservations(SeatSchedule schedule, RuleChange change, List<Scope> places) {
+    /** The place and the period to which changed rules or hours apply. */
+    private record Reach(Scope place, Slot period) {
+
+        static Reach of(LibraryEvent.Changed changed, Instant time) {
+            Slot period = changed.record() instanceof OpeningHours
+                    ? OpeningHours.affectedPeriod(
+                            changed.before().map(OpeningHours.class::cast),
+                            changed.after().map(OpeningHours.class::cast),
+                            time)
+                    : new Slot(time, Instant.MAX);
+            return new Reach(((PlaceRecord) changed.record()).scope(), period);
+        }
+    }
+
+    private static List<Reservation> reachedReservations(SeatSchedule schedule, RuleChange change, List<Reach> places) {
         Seat seat = schedule.seat();
-        if (change.formerSeats().containsKey(seat.id()) || places.stream().anyMatch(place -> place.contains(seat))) {
+        Optional<Slot> period = places.stream()
+                .filter(each -> each.place().contains(seat))
+                .map(Reach::period)
+                .reduce(Slot::union);
+        boolean endsBreak =
+                change.endedBreaks().stream().anyMatch(away -> away.seat().equals(seat.id()));
+        if (change.formerSeats().containsKey(seat.id())
+                || period.isPresent() && (endsBreak || !change.formerGroups().isEmpty())) {
             return schedule.reservationsEndingAfter(change.time(), Integer.MAX_VALUE);
         }
-        if (change.endedBreaks().stream().anyMatch(away -> away.seat().equals(seat.id()))) {
+        if (period.isPresent()) {
+            return schedule.reservationsDuring(period.get().from(change.time()));
+        }
+        if (endsBreak) {
             return schedule.reservationsEndingAfter(change.time(), Integer.MAX_VALUE).stream()
                     .filter(each -> change.formerGroups().containsKey(each.user()) || change.endsBreakBefore(each))
                     .toList();
@@ -113,11 +137,7 @@ final class ChangedSteps {
         }
         var before = (BookingRules) changed.before().orElse(BookingRules.NONE);
         var after = (BookingRules) changed.after().orElse(BookingRules.NONE);
-        return STEP_RULES.stream()
-                .anyMatch(rule -> !before.value(rule).equals(after.value(rule))
-                        || !Objects.equals(
-                                before.terms().texts().get(rule),
-                                after.terms().texts().get(rule)));
+        return before.rulesThatDifferFrom(after).anyMatch(STEP_RULES::contains);
     }
 
     private static boolean awaitsCheckIn(Reservation reservation) {
