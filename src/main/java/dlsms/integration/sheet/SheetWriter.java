@@ -1,6 +1,7 @@
 package dlsms.integration.sheet;
 
 import dlsms.integration.sheet.text.CellText;
+import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -32,7 +33,7 @@ public final class SheetWriter {
     /** Writes the rows as CSV. */
     public static byte[] writeCsv(Iterable<List<String>> rows) {
         var file = new ByteArrayOutputStream();
-        try (Writer text = new OutputStreamWriter(file, StandardCharsets.UTF_8)) {
+        try (Writer text = new BufferedWriter(new OutputStreamWriter(file, StandardCharsets.UTF_8))) {
             text.write(BYTE_ORDER_MARK);
             var printer = new CSVPrinter(text, CSVFormat.DEFAULT);
             for (List<String> row : rows) {

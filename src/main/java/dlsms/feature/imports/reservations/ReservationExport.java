@@ -17,6 +17,7 @@ import dlsms.feature.imports.table.SeatColumns;
 import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetWriter;
+import dlsms.integration.sheet.limits.FileLimit;
 import dlsms.integration.sheet.limits.ImportableSize;
 import dlsms.service.Failure;
 import dlsms.service.FailureException;
@@ -157,7 +158,7 @@ public final class ReservationExport {
         });
         lines.sort(Comparator.comparing(Line::row, ROW_ORDER));
         byte[] file = SheetWriter.write(
-                Stream.concat(Stream.of(HEADER), lines.stream().map(this::cells))::iterator, asExcel);
+                Stream.concat(Stream.of(HEADER), lines.stream().map(this::checkedCells))::iterator, asExcel);
         if (file.length > Upload.FILE_BYTES_MAX) {
             throw tooLargeError("it has more than " + (Upload.FILE_BYTES_MAX >> 20) + " MiB");
         }
@@ -175,10 +176,18 @@ public final class ReservationExport {
                 true,
                 true);
         var line = new Line(row, row.isAnonymous() ? "" : reservation.details().roomAnswer());
-        size.add(cells(line)).ifPresent(why -> {
+        lines.add(line);
+        if (lines.size() > FileLimit.ROWS.max()) {
+            throw tooLargeError(FileLimit.ROWS.errorMessage());
+        }
+    }
+
+    private List<String> checkedCells(Line line) {
+        List<String> cells = cells(line);
+        size.add(cells).ifPresent(why -> {
             throw tooLargeError(why);
         });
-        lines.add(line);
+        return cells;
     }
 
     private static FailureException tooLargeError(String why) {

@@ -97,7 +97,19 @@ public final class CellText {
 
     /** Escapes a string so that spreadsheets don't evaluate it as a formula. {@link #clean} reverses the escaping. */
     public static String escape(String text) {
+        if (!mayHaveFormula(text)) {
+            return text;
+        }
         String escapedText = EMBEDDED_FORMULA.matcher(text).replaceAll("$1" + WORD_JOINER);
         return FORMULA.matcher(escapedText).matches() ? "'" + escapedText : escapedText;
+    }
+
+    /** Returns false for most cells, faster than the regular expressions do. */
+    private static boolean mayHaveFormula(String text) {
+        return !text.isEmpty() && "'=+-@".indexOf(text.charAt(0)) >= 0
+                || text.indexOf(';') >= 0
+                || text.indexOf(',') >= 0
+                || text.indexOf('\t') >= 0
+                || text.indexOf('|') >= 0;
     }
 }
