@@ -1,5 +1,6 @@
 package dlsms.service;
 
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
@@ -42,6 +43,19 @@ public record ReservationSnapshot(LibraryMachine machine, Timetable timetable, i
 
     /** @param pastMax roughly how many of the newest past reservations to search; 0 for none */
     public void search(Predicate<Seat> isWanted, Slot period, int pastMax, Consumer<ReservationSummary> consumer) {
+        search(isWanted, period, period.start(), pastMax, consumer);
+    }
+
+    /**
+     * Searches all seats and times, but stops in the history where reservations were made too early to last until
+     * {@code moment}. So it also finds many that ended before.
+     */
+    public void searchBackTo(Instant moment, Consumer<ReservationSummary> consumer) {
+        search(_ -> true, ALWAYS, moment, Integer.MAX_VALUE, consumer);
+    }
+
+    private void search(
+            Predicate<Seat> isWanted, Slot period, Instant backTo, int pastMax, Consumer<ReservationSummary> consumer) {
         // A reservation that ends during the search is also in the history. The version in the snapshot counts.
         var liveIds = new BitSet();
         Set<SeatId> seats = new HashSet<>();
@@ -55,7 +69,9 @@ public record ReservationSnapshot(LibraryMachine machine, Timetable timetable, i
             }
         }
         if (pastMax > 0) {
-            machine.history().summarize(PastReservations.query(machine, seats, period, lastId, pastMax), past -> {
+            var query = new HistoryQuery(
+                    seats, period, PastReservations.earliestCreation(machine, backTo), lastId, pastMax);
+            machine.history().summarize(query, past -> {
                 if (!liveIds.get(past.id())) {
                     consumer.accept(past);
                 }

@@ -63,11 +63,6 @@ final class SimulatedRecords implements LibraryRecords {
     }
 
     @Override
-    public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
-        return disk.records().pastReservationsUpTo(last, max);
-    }
-
-    @Override
     public List<AvailabilityChange> availabilityChanges(int subject) {
         return disk.records().availabilityChanges(subject);
     }

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/** The summaries of the past reservations with {@link #IDS} consecutive ids, at 29 bytes for each id. Thread-safe. */
+/** The summaries of the past reservations with {@link #IDS} consecutive ids, at 33 bytes for each id. Thread-safe. */
 final class HistoryBlock {
 
     static final int IDS = 1_000;
@@ -23,9 +23,11 @@ final class HistoryBlock {
     private final BitSet present = new BitSet(IDS);
     private final BitSet deleted = new BitSet();
     private final BitSet continued = new BitSet();
+    private final BitSet withGuests = new BitSet();
     private final int[] users = new int[IDS];
     private final int[] seats = new int[IDS];
     private final int[] series = new int[IDS];
+    private final int[] sourceHashes = new int[IDS];
     private final byte[] statuses = new byte[IDS];
     private final long[] startMicros = new long[IDS];
     private final long[] endMicros = new long[IDS];
@@ -47,9 +49,11 @@ final class HistoryBlock {
         int at = summary.id() - firstId;
         present.set(at);
         continued.set(at, summary.isContinued());
+        withGuests.set(at, summary.hasGuests());
         users[at] = summary.user();
         seats[at] = summary.seat();
         series[at] = summary.series();
+        sourceHashes[at] = summary.sourceHash();
         statuses[at] = (byte) summary.status().ordinal();
         startMicros[at] = summary.startMicros();
         endMicros[at] = summary.endMicros();
@@ -93,8 +97,10 @@ final class HistoryBlock {
                         users[at],
                         seats[at],
                         series[at],
+                        sourceHashes[at],
                         STATUSES[statuses[at]],
                         continued.get(at),
+                        withGuests.get(at),
                         startMicros[at],
                         endMicros[at]));
             }

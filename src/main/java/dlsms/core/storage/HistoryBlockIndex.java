@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * Caches the summaries of past reservations, in blocks of consecutive ids, so that a search needs no disk. The blocks
  * are read a segment at a time, when a search first reaches them, and then follow the writes. Thread-safe.
  *
- * <p>A reservation takes 29 bytes, and a segment has 250,000 ids.
+ * <p>A reservation takes 33 bytes, and a segment has 250,000 ids.
  */
 final class HistoryBlockIndex {
 

@@ -57,9 +57,6 @@ public interface LibraryRecords {
      */
     List<Reservation> readPastWithPersonalInput(UserId user);
 
-    /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
-    List<Reservation> pastReservationsUpTo(ReservationId last, int max);
-
     /** Returns the recorded changes of an {@link AvailabilityChange#subject}, oldest first. Thread-safe. */
     List<AvailabilityChange> availabilityChanges(int subject);
 

@@ -245,11 +245,6 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     }
 
     @Override
-    public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
-        return database.readOrReportCorruption(() -> pastRecords.findUpTo(last, max));
-    }
-
-    @Override
     public List<AvailabilityChange> availabilityChanges(int subject) {
         return database.readOrReportCorruption(() -> AvailabilityRecords.find(database, subject));
     }

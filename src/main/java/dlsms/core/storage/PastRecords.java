@@ -110,23 +110,6 @@ final class PastRecords {
         return result;
     }
 
-    /**
-     * Returns at most {@code max} reservations of all users, in descending order of id.
-     *
-     * @param last the highest id to return
-     */
-    List<Reservation> findUpTo(ReservationId last, int max) {
-        var result = new ArrayList<Reservation>();
-        byte[] prefix = {ID_INDEX_PREFIX};
-        try (Cursor cursor = database.cursor(ColumnFamily.PAST).seekAtOrBefore(idKey(last))) {
-            while (result.size() < max && cursor.isAtKeyWithPrefix(prefix)) {
-                find(cursor.key(), cursor.value()).ifPresent(result::add);
-                cursor.previous();
-            }
-        }
-        return result;
-    }
-
     /** Returns the reservations of all users in a range of ids, both bounds included. */
     List<Reservation> findBetween(ReservationId first, ReservationId last) {
         var result = new ArrayList<Reservation>();

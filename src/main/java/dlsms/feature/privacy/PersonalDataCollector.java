@@ -1,6 +1,5 @@
 package dlsms.feature.privacy;
 
-import dlsms.feature.reservations.Reservations.LiveReservations;
 import dlsms.core.model.Announcement;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
@@ -16,6 +15,7 @@ import dlsms.feature.loans.Loans;
 import dlsms.feature.notices.NoticeList;
 import dlsms.feature.reservations.DailyDraws;
 import dlsms.feature.reservations.Reservations;
+import dlsms.feature.reservations.Reservations.LiveReservations;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
@@ -25,8 +25,6 @@ import dlsms.service.Inputs;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Collects the data that the nodes store about one person. Thread-safe. */
@@ -90,7 +88,10 @@ public final class PersonalDataCollector {
         Found<List<Reservation>> all = Blocking.compute(() -> addPast(user, live));
         Call localCall = call.withLocalRead();
         List<PersonalNotice> receivedNotices = notices.list(localCall, user, NoticeList.CACHED_NOTICES_MAX);
-        return gateway.read(localCall, state -> toRecords(state, requireAccount(state, user), all, receivedNotices, loanRecords(state, call, user)));
+        return gateway.read(
+                localCall,
+                state -> toRecords(
+                        state, requireAccount(state, user), all, receivedNotices, loanRecords(state, call, user)));
     }
 
     private static User requireAccount(LibraryState state, UserId user) {
@@ -115,7 +116,11 @@ public final class PersonalDataCollector {
     }
 
     private PersonalRecords toRecords(
-            LibraryState state, User user, Found<List<Reservation>> all, List<PersonalNotice> receivedNotices, LoanRecords lending) {
+            LibraryState state,
+            User user,
+            Found<List<Reservation>> all,
+            List<PersonalNotice> receivedNotices,
+            LoanRecords lending) {
         return new PersonalRecords(
                 user,
                 toListing(state, all.own()),

@@ -8,14 +8,13 @@ import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.UserId;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
+import dlsms.service.FirstItems;
 import dlsms.service.Gateway;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -98,40 +97,32 @@ public final class BranchReservations {
         private final Function<T, Position> positionOf;
         private final Position after;
         private final int size;
-        private final PriorityQueue<T> lastFirst;
+        private final FirstItems<T> first; // one more than the page holds, which shows whether another follows
         private int totalCount;
-        private int remainingCount;
 
         PageCollector(Function<T, Position> positionOf, Position after, int size) {
             this.positionOf = positionOf;
             this.after = after;
             this.size = size;
-            this.lastFirst =
-                    new PriorityQueue<>(Comparator.comparing(positionOf).reversed());
+            this.first = new FirstItems<>(
+                    (one, other) -> positionOf.apply(one).compareTo(positionOf.apply(other)), size + 1);
         }
 
         void add(T entry) {
             totalCount++;
-            Position position = positionOf.apply(entry);
-            if (position.compareTo(after) <= 0) {
-                return;
-            }
-            remainingCount++;
-            if (lastFirst.size() < size) {
-                lastFirst.add(entry);
-            } else if (position.compareTo(positionOf.apply(lastFirst.peek())) < 0) {
-                lastFirst.poll();
-                lastFirst.add(entry);
+            if (positionOf.apply(entry).compareTo(after) > 0) {
+                first.add(entry);
             }
         }
 
         List<T> entries() {
-            return lastFirst.stream().sorted(Comparator.comparing(positionOf)).toList();
+            return first.toList().stream().limit(size).toList();
         }
 
         <R> Listing<R> toListing(List<R> entries) {
+            List<T> all = first.toList();
             Optional<Position> last =
-                    remainingCount > size ? Optional.of(positionOf.apply(lastFirst.peek())) : Optional.empty();
+                    all.size() > size ? Optional.of(positionOf.apply(all.get(size - 1))) : Optional.empty();
             return new Listing<>(entries, last, totalCount);
         }
     }

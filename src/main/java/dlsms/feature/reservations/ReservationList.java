@@ -1,12 +1,13 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
+import dlsms.service.FirstItems;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.NewestReservations;
 import dlsms.service.ReservationSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -38,13 +39,16 @@ public final class ReservationList {
         Set<Reservation.Status> statuses = Reservations.parseStatuses(status);
         ReservationSnapshot snapshot = gateway.read(call, state -> ReservationSnapshot.of(gateway.machine(), state));
         List<Reservation> page = Blocking.compute(() -> {
-            var newest = new NewestReservations(offset + limit);
+            var newest = new FirstItems<>(ReservationSummary.NEWEST_FIRST, offset + limit);
             snapshot.search(_ -> true, ReservationSnapshot.ALWAYS, HISTORY_SEARCH_MAX, found -> {
                 if (statuses.isEmpty() || statuses.contains(found.status())) {
                     newest.add(found);
                 }
             });
-            return newest.read(snapshot, offset);
+            return newest.toList().stream()
+                    .skip(offset)
+                    .flatMap(found -> snapshot.read(found).stream())
+                    .toList();
         });
         return gateway.read(
                 call.withLocalRead(),

@@ -13,6 +13,7 @@ import dlsms.core.model.Profile;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -20,6 +21,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.IdTable;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
@@ -30,9 +32,9 @@ import dlsms.service.Blocking;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.FailureException;
+import dlsms.service.FirstItems;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
-import dlsms.service.NewestReservations;
 import dlsms.service.ReservationSnapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +47,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -197,13 +200,12 @@ public final class RuleTrials {
                 findConflicts(input, proposals),
                 desksReached,
                 gateway.read(call.withLocalRead(), current -> current.accounts().groupsWithoutMembers(tried)));
-        // Where meetings count towards their guests' limits, a host anywhere can make a difference.
         boolean linksPeople =
                 Stream.of(state, baseline).anyMatch(each -> each.rules().isSet(BookingRule.LIMITS_FOR_GUESTS));
         List<Reservation> replayed = reservationsSince(
                 input.reservations(),
-                seat -> linksPeople
-                        || tried.stream().anyMatch(each -> each.scope().contains(seat)),
+                seat -> tried.stream().anyMatch(each -> each.scope().contains(seat)),
+                linksPeople,
                 since);
         replayed.stream()
                 .flatMap(each -> Stream.concat(Stream.of(each.user()), each.party().confirmedGuests().stream()))
@@ -325,27 +327,50 @@ public final class RuleTrials {
     /**
      * Returns the stays reserved since the given time, in order of creation. It takes only the people who have used an
      * affected seat, but also their stays elsewhere, which count towards their limits.
+     *
+     * @param linksPeople whether meetings count towards their guests' limits. Then the members of any meeting can make
+     *     a difference
      */
     private static List<Reservation> reservationsSince(
-            ReservationSnapshot snapshot, Predicate<Seat> isAffected, Instant since) {
+            ReservationSnapshot snapshot, Predicate<Seat> isAffected, boolean linksPeople, Instant since) {
         var period = new Slot(since.minus(Duration.ofDays(1)), Instant.MAX);
-        var people = new BitSet();
-        snapshot.search(isAffected, period, found -> people.set(found.user()));
-        var open = new NewestReservations(REPLAYED_RESERVATIONS_MAX);
-        var finished = new NewestReservations(REPLAYED_RESERVATIONS_MAX);
+        IntPredicate isReplayed =
+                snapshot.timetable().seats().stream().map(SeatSchedule::seat).allMatch(isAffected)
+                        ? _ -> true
+                        : findPeople(snapshot, isAffected, linksPeople, period)::get;
+        var open = new FirstItems<>(ReservationSummary.NEWEST_FIRST, REPLAYED_RESERVATIONS_MAX);
+        var finished = new FirstItems<>(ReservationSummary.NEWEST_FIRST, REPLAYED_RESERVATIONS_MAX);
         snapshot.search(_ -> true, period, found -> {
-            if (people.get(found.user())) {
+            if (isReplayed.test(found.user())) {
                 (found.status().isOpen() ? open : finished).add(found);
             }
         });
         return Stream.of(open, finished)
-                .flatMap(newest -> newest.read(snapshot, 0).stream())
+                .flatMap(newest -> newest.toList().stream())
+                .flatMap(found -> snapshot.read(found).stream())
                 .map(Reservation::asCountedInReports)
                 .filter(each -> RuleTrial.isReplayable(each) && !each.created().isBefore(since))
                 .filter(each -> !each.isContinued() && !each.isAnonymous())
                 .map(RuleTrial::asWholeStay)
                 .sorted(Comparator.comparing(Reservation::created).thenComparing(Reservation::id))
                 .toList();
+    }
+
+    private static BitSet findPeople(
+            ReservationSnapshot snapshot, Predicate<Seat> isAffected, boolean linksPeople, Slot period) {
+        var people = new BitSet();
+        snapshot.search(isAffected, period, found -> people.set(found.user()));
+        if (linksPeople) {
+            snapshot.search(_ -> true, period, found -> {
+                if (found.hasGuests()) {
+                    people.set(found.user());
+                    snapshot.read(found)
+                            .ifPresent(meeting ->
+                                    meeting.party().confirmedGuests().forEach(guest -> people.set(guest.value())));
+                }
+            });
+        }
+        return people;
     }
 
     private static Trial replay(RuleComparison comparison, List<Reservation> replayed, Instant since) {

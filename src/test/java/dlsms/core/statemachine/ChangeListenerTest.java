@@ -132,11 +132,6 @@ class ChangeListenerTest {
         }
 
         @Override
-        public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
-            return held.pastReservationsUpTo(last, max);
-        }
-
-        @Override
         public List<AvailabilityChange> availabilityChanges(int subject) {
             return held.availabilityChanges(subject);
         }

@@ -159,24 +159,6 @@ public interface LibraryRecordsContract {
     }
 
     @Test
-    default void historyOfAllUsersIsReadInDescendingIdOrder() {
-        var events = new ArrayList<LibraryEvent>();
-        for (int number = 1; number <= 4; number++) {
-            events.add(ChangeCodec.only(Cause.RESERVED, reservation(number)));
-        }
-        for (int number : List.of(1, 2, 4)) {
-            events.add(ChangeCodec.only(Cause.CANCELLED, ended(number, Reservation.Status.CANCELLED)));
-        }
-        records().write(change(1, events));
-        var reopened = reopened();
-        assertThat(numbers(reopened.pastReservationsUpTo(new ReservationId(9), 2)))
-                .containsExactly(4, 2);
-        assertThat(numbers(reopened.pastReservationsUpTo(new ReservationId(2), 9)))
-                .containsExactly(2, 1);
-        assertThat(reopened.pastReservationsUpTo(new ReservationId(0), 9)).isEmpty();
-    }
-
-    @Test
     default void searchByPeriodFindsWhatEndedSinceTheLastSearch() {
         Reservation late = ended(500, Reservation.Status.CANCELLED);
         records().write(change(1, List.of(ChangeCodec.only(Cause.CANCELLED, ended(1, Reservation.Status.CANCELLED)))));
@@ -244,10 +226,6 @@ public interface LibraryRecordsContract {
                 Optional.of(new Slot(NOON, NOON.plusSeconds(60))),
                 Optional.empty());
         return new QueuedMessage(id, MessageChannel.MAIL, "", notice, NOON.plusSeconds(3_600));
-    }
-
-    private static List<Integer> numbers(List<Reservation> reservations) {
-        return reservations.stream().map(Reservation::number).toList();
     }
 
     @Test

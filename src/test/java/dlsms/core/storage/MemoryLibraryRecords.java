@@ -186,13 +186,6 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     }
 
     @Override
-    public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
-        return past.headMap(last, true).descendingMap().values().stream()
-                .limit(max)
-                .toList();
-    }
-
-    @Override
     public List<Reservation> pastOf(UserId user, int max) {
         return new ArrayList<>(past.values())
                 .reversed().stream()

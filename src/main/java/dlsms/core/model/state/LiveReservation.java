@@ -153,8 +153,20 @@ public final class LiveReservation {
 
     ReservationSummary toSummary() {
         int series = details.series().isPresent() ? details.series().get().value() : 0;
+        String source = sourceId != null
+                ? sourceId
+                : details.source().map(ImportSource::id).orElse(null);
         return new ReservationSummary(
-                id, user.value(), seat.value(), series, status(), details.stay().continued(), start, end);
+                id,
+                user.value(),
+                seat.value(),
+                series,
+                source == null ? 0 : ReservationSummary.hashOfSource(source),
+                status(),
+                details.stay().continued(),
+                !party().guests().isEmpty(),
+                start,
+                end);
     }
 
     private ReservationDetails allDetails() {

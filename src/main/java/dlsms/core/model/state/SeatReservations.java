@@ -1,6 +1,7 @@
 package dlsms.core.model.state;
 
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.SeatOccupancy;
 import dlsms.core.model.value.Micros;
 import java.util.ArrayList;
@@ -36,7 +37,27 @@ final class SeatReservations {
     }
 
     /** A sorted array of reservations. Start times are kept in a separate array for memory locality. */
-    private record Run(long[] starts, LiveReservation[] reservations) {
+    private static final class Run {
+
+        final long[] starts;
+        final LiveReservation[] reservations;
+
+        /** Null until a search needs it. It needs no lock, because all threads compute equal, immutable values. */
+        private PackedSummaries summaries;
+
+        Run(long[] starts, LiveReservation[] reservations) {
+            this.starts = starts;
+            this.reservations = reservations;
+        }
+
+        PackedSummaries summaries() {
+            PackedSummaries known = summaries;
+            if (known == null) {
+                known = new PackedSummaries(reservations);
+                summaries = known;
+            }
+            return known;
+        }
 
         int size() {
             return starts.length;
@@ -99,9 +120,8 @@ final class SeatReservations {
         }
         // Most new reservations start after all others. For such a reservation, begin a new run instead of splitting
         // the full run in half.
-        int splitIndex = runIndex == runs.length - 1 && live.start == run.starts()[RUN_SIZE_MAX]
-                ? RUN_SIZE_MAX
-                : RUN_SIZE_MAX / 2;
+        int splitIndex =
+                runIndex == runs.length - 1 && live.start == run.starts[RUN_SIZE_MAX] ? RUN_SIZE_MAX : RUN_SIZE_MAX / 2;
         return withRunReplaced(runIndex, run.slice(0, splitIndex), run.slice(splitIndex, run.size()));
     }
 
@@ -113,7 +133,7 @@ final class SeatReservations {
     SeatReservations without(LiveReservation live) {
         int runIndex = isEmpty() ? 0 : runIndexOf(live.start);
         int index = isEmpty() ? -1 : runs[runIndex].floor(live.start);
-        if (index < 0 || runs[runIndex].reservations()[index] != live) {
+        if (index < 0 || runs[runIndex].reservations[index] != live) {
             throw new IllegalStateException("reservation " + live.id + " is none of seat " + live.seat);
         }
         return runs[runIndex].size() == 1
@@ -123,14 +143,14 @@ final class SeatReservations {
 
     private SeatReservations withRunReplaced(int runIndex, Run... replacement) {
         Run[] newRuns = Arrays.copyOf(runs, runs.length - 1 + replacement.length);
-        if (replacement.length == 1 && replacement[0].starts()[0] == runStartMicros[runIndex]) {
+        if (replacement.length == 1 && replacement[0].starts[0] == runStartMicros[runIndex]) {
             newRuns[runIndex] = replacement[0];
             return new SeatReservations(newRuns, runStartMicros);
         }
         long[] newFirstStarts = Arrays.copyOf(runStartMicros, newRuns.length);
         for (int i = 0; i < replacement.length; i++) {
             newRuns[runIndex + i] = replacement[i];
-            newFirstStarts[runIndex + i] = replacement[i].starts()[0];
+            newFirstStarts[runIndex + i] = replacement[i].starts[0];
         }
         for (int i = runIndex + 1; i < runs.length; i++) {
             newRuns[i - 1 + replacement.length] = runs[i];
@@ -161,7 +181,7 @@ final class SeatReservations {
     List<Reservation> overlapping(long start, long end, int max, Predicate<LiveReservation> filter) {
         var found = new ArrayList<Reservation>();
         for (int run = runIndexOf(start); run < runs.length && runStartMicros[run] < end; run++) {
-            LiveReservation[] lives = runs[run].reservations();
+            LiveReservation[] lives = runs[run].reservations;
             for (int at = Math.max(0, runs[run].floor(start)); at < lives.length && lives[at].start < end; at++) {
                 if (found.size() == max) {
                     return found;
@@ -174,14 +194,10 @@ final class SeatReservations {
         return found;
     }
 
-    /** Passes the reservations that overlap the interval to the consumer, ordered by start. */
-    void forEachOverlapping(long start, long end, Consumer<LiveReservation> consumer) {
+    /** Passes the summaries of the reservations that overlap the interval to the consumer, ordered by start. */
+    void summarize(long start, long end, Consumer<ReservationSummary> consumer) {
         for (int run = runIndexOf(start); run < runs.length && runStartMicros[run] < end; run++) {
-            for (LiveReservation live : runs[run].reservations()) {
-                if (live.overlaps(start, end)) {
-                    consumer.accept(live);
-                }
-            }
+            runs[run].summaries().forEachOverlapping(start, end, consumer);
         }
     }
 
@@ -210,7 +226,7 @@ final class SeatReservations {
      * @param index the result of calling {@link Run#floor} with {@code micros} on the run at {@code runIndex}
      */
     private Optional<LiveReservation> firstEndingAfter(int runIndex, int index, long micros) {
-        return getOrNext(runIndex, index >= 0 && runs[runIndex].reservations()[index].end > micros ? index : index + 1);
+        return getOrNext(runIndex, index >= 0 && runs[runIndex].reservations[index].end > micros ? index : index + 1);
     }
 
     /** Returns the last reservation that starts at or before the moment. */
@@ -220,7 +236,7 @@ final class SeatReservations {
         }
         Run run = runs[runIndexOf(micros)];
         int index = run.floor(micros);
-        return index < 0 ? Optional.empty() : Optional.of(run.reservations()[index]);
+        return index < 0 ? Optional.empty() : Optional.of(run.reservations[index]);
     }
 
     /** Returns the first reservation that starts after the moment. */
@@ -238,11 +254,9 @@ final class SeatReservations {
      */
     private Optional<LiveReservation> getOrNext(int runIndex, int index) {
         if (index < runs[runIndex].size()) {
-            return Optional.of(runs[runIndex].reservations()[index]);
+            return Optional.of(runs[runIndex].reservations[index]);
         }
-        return runIndex + 1 == runs.length
-                ? Optional.empty()
-                : Optional.of(runs[runIndex + 1].reservations()[0]);
+        return runIndex + 1 == runs.length ? Optional.empty() : Optional.of(runs[runIndex + 1].reservations[0]);
     }
 
     /** Returns the index of the last run that starts at or before the moment, or 0 if there is none. */

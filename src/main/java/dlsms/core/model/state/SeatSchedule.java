@@ -150,8 +150,7 @@ public final class SeatSchedule {
 
     /** Passes the summaries of the reservations that overlap the period to the consumer, ordered by start. */
     public void summarize(Slot period, Consumer<ReservationSummary> consumer) {
-        reservations.forEachOverlapping(
-                Micros.of(period.start()), Micros.of(period.end()), live -> consumer.accept(live.toSummary()));
+        reservations.summarize(Micros.of(period.start()), Micros.of(period.end()), consumer);
     }
 
     /** Returns the earliest time, from the slot's start on, at which the user could have the seat for its length. */

@@ -1,6 +1,5 @@
 package dlsms.feature.imports.loans;
 
-import dlsms.core.model.state.UserTable;
 import dlsms.core.model.Loan;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.RuleTerms;
@@ -12,6 +11,7 @@ import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.IdTable;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.PlaceDirectory;
+import dlsms.core.model.state.UserTable;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.table.DayRangeCells;
 import dlsms.feature.imports.table.PeopleColumns;

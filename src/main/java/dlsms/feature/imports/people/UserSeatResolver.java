@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 public final class UserSeatResolver {
 
     private final Map<String, List<User>> users;
-    private final MangledNumbers mangledIds;
     private final Map<String, List<Seat>> seatsByLabel;
     private final Map<String, List<Seat>> seatsByNumber;
     private final PlaceDirectory places;
     private final CellReader cells;
+    private MangledNumbers mangledIds; // null until an ID matches no account
 
     public UserSeatResolver(Collection<User> users, Collection<Seat> seats, PlaceDirectory places, CellReader cells) {
         this.users = users.stream()
@@ -36,7 +36,6 @@ public final class UserSeatResolver {
                         List::of,
                         (some, more) ->
                                 Stream.concat(some.stream(), more.stream()).toList()));
-        this.mangledIds = new MangledNumbers(this.users.keySet().stream());
         this.seatsByLabel =
                 seats.stream().collect(Collectors.groupingBy(seat -> TypedText.comparisonKey(seat.label())));
         this.seatsByNumber = seats.stream().collect(Collectors.groupingBy(seat -> Integer.toString(seat.number())));
@@ -62,6 +61,9 @@ public final class UserSeatResolver {
      * damage, or empty if the ID looks intact.
      */
     Optional<String> findIdCorruption(String id) {
+        if (mangledIds == null) {
+            mangledIds = new MangledNumbers(users.keySet().stream());
+        }
         return mangledIds.findProblem(id, false);
     }
 

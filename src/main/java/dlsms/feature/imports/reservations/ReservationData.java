@@ -1,6 +1,7 @@
 package dlsms.feature.imports.reservations;
 
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.Calendars;
@@ -10,15 +11,14 @@ import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.state.Retention;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.SeatId;
-import dlsms.core.model.value.Slot;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.feature.imports.table.ImportJob;
-import dlsms.service.PastReservations;
 import dlsms.service.ReservationSnapshot;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The parts of the state that an import or an export of reservations needs.
@@ -62,34 +62,30 @@ record ReservationData(
                 .isPresent();
     }
 
-    /** Calls {@code receiver} once for each reservation in the branches that ends after {@code from}. */
-    void search(LibraryMachine machine, Set<String> branches, Instant from, Consumer<Reservation> receiver) {
+    /**
+     * Calls {@code receiver} once for each selected reservation, which is read only then. The candidates are all that
+     * end after {@code from}, and at least those made in the year before.
+     */
+    void search(
+            LibraryMachine machine,
+            Instant from,
+            Predicate<ReservationSummary> isSelected,
+            Consumer<Reservation> receiver) {
         var snapshot = new ReservationSnapshot(machine, seats, lastReservationId);
-        snapshot.search(
-                seat -> branches.contains(seat.branch()), new Slot(from.minusSeconds(1), Instant.MAX), found -> {
-                    ImportJob.checkCancelled();
-                    snapshot.read(found).ifPresent(receiver);
-                });
+        snapshot.searchBackTo(from, found -> {
+            if (isSelected.test(found)) {
+                ImportJob.checkCancelled();
+                snapshot.read(found).ifPresent(receiver);
+            }
+        });
     }
 
-    /**
-     * Calls {@code receiver} once for each reservation that ends after {@code from}. Reservations that end earlier may
-     * be included too. Reads from disk.
-     */
-    void scan(LibraryMachine machine, Instant from, Consumer<Reservation> receiver) {
-        // Skip duplicates: a reservation that was archived after the state was read is in both the timetable and the
-        // history on disk.
-        var seenIds = new BitSet();
-        Consumer<Reservation> acceptOnce = each -> {
-            ImportJob.checkCancelled();
-            if (!seenIds.get(each.number())) {
-                seenIds.set(each.number());
-                receiver.accept(each);
-            }
-        };
+    /** Returns the numbers of the branches' seats. */
+    BitSet seatsIn(Set<String> branches) {
+        var numbers = new BitSet();
         seats.seats()
-                .forEach(seat -> seat.reservationsEndingAfter(Instant.EPOCH, Integer.MAX_VALUE)
-                        .forEach(acceptOnce));
-        PastReservations.forEachSince(machine, from, lastReservationId, acceptOnce);
+                .forEach(each -> numbers.set(
+                        each.seat().number(), branches.contains(each.seat().branch())));
+        return numbers;
     }
 }

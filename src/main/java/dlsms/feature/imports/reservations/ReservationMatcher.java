@@ -1,12 +1,14 @@
 package dlsms.feature.imports.reservations;
 
-import dlsms.core.model.value.Micros;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.command.ImportReservations.Extras;
 import dlsms.core.model.command.ImportReservations.Row;
+import dlsms.core.model.value.Micros;
 import dlsms.feature.imports.table.ImportJob;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,13 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Compares the rows of a table with each other and with existing reservations. Call {@link #compare} for each
- * reservation, and then {@link #match}. Not thread-safe.
+ * reservation that {@link #candidateFilter} selects or that may be missing, and then {@link #match}.
+ * Not thread-safe.
  */
 final class ReservationMatcher {
 
@@ -112,6 +115,33 @@ final class ReservationMatcher {
 
     private Row toRow(Reservation existing) {
         return exportConverter.map(rows -> rows.toRow(existing)).orElseGet(() -> Row.of(existing));
+    }
+
+    /**
+     * Selects the reservations that a row may match or overlap: those near it at its seat, and those with its id, which
+     * can be at any seat and time.
+     */
+    Predicate<ReservationSummary> candidateFilter() {
+        int[] hashes = rowsBySourceId.keySet().stream()
+                .mapToInt(ReservationSummary::hashOfSource)
+                .sorted()
+                .toArray();
+        int[] numbers = rowsBySourceId.keySet().stream()
+                .filter(ExportedRows::isExportedId)
+                .mapToInt(ExportedRows::numberOf)
+                .sorted()
+                .toArray();
+        var seats = new BitSet();
+        rowsBySeat.keySet().forEach(seats::set);
+        return found -> Arrays.binarySearch(hashes, found.sourceHash()) >= 0
+                || Arrays.binarySearch(numbers, found.id()) >= 0
+                || seats.get(found.seat()) && hasRowNear(found);
+    }
+
+    private boolean hasRowNear(ReservationSummary found) {
+        List<ReservationRow> seatRows = rowsBySeat.get(found.seat());
+        return lowerBound(seatRows, found.startMicros() - LENGTH_MICROS_MAX)
+                < lowerBound(seatRows, found.endMicros() + 1);
     }
 
     void compare(Reservation existing) {

@@ -3,8 +3,10 @@ package dlsms.core.model.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.core.model.ImportSource;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
@@ -79,6 +81,14 @@ class SeatReservationsProperties {
                 .map(LiveReservation::toReservation)
                 .findFirst();
         assertThat(found.occupancyAt(start).reservation()).isEqualTo(holder);
+        var summaries = new ArrayList<ReservationSummary>();
+        found.summarize(start, end, summaries::add);
+        assertThat(summaries)
+                .isEqualTo(all.stream()
+                        .filter(each -> each.overlaps(start, end))
+                        .sorted(Comparator.comparingLong(each -> each.start))
+                        .map(each -> ReservationSummary.of(each.toReservation()))
+                        .toList());
     }
 
     private void add(int id, int start, int end) {
@@ -104,7 +114,10 @@ class SeatReservationsProperties {
                 Instant.EPOCH,
                 Optional.empty(),
                 Optional.empty(),
-                ReservationDetails.DEFAULT);
+                ReservationDetails.DEFAULT.withSource(
+                        id % 2 == 0
+                                ? Optional.empty()
+                                : Optional.of(new ImportSource("booking " + id, Optional.of(slot.end())))));
         return LiveReservation.of(reservation);
     }
 

@@ -73,7 +73,9 @@ public abstract class ReservationImportFixture {
 
     public List<Reservation> stored() {
         List<Reservation> all = new ArrayList<>();
-        one.gateway.read(call(STAFF), ReservationData::of).scan(one.gateway.machine(), Instant.EPOCH, all::add);
+        one.gateway
+                .read(call(STAFF), ReservationData::of)
+                .search(one.gateway.machine(), Instant.EPOCH, _ -> true, all::add);
         all.sort(Comparator.comparing(Reservation::id));
         return all;
     }

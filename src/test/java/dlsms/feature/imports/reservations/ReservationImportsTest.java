@@ -178,6 +178,19 @@ class ReservationImportsTest extends ReservationImportFixture {
     }
 
     @Test
+    void rowIsMatchedByItsIdAtAnySeatAndTime() {
+        String titles = "booking_id," + TITLES;
+        int month = 30 * 1_440;
+        take(
+                titles + "past," + row(1, month, month + 60, "completed") + "live," + row(1, -180, -120, "confirmed"),
+                false);
+
+        String moved = titles + "past," + row(30, 120, 180, "completed") + "live," + row(30, -600, -540, "confirmed");
+        assertThat(take(moved, false).counts().changed()).isEqualTo(2);
+        assertThat(stored()).extracting(each -> each.seat().value()).containsExactly(30, 30);
+    }
+
+    @Test
     void retentionDeletesImportedReservationsAndReimportSkipsThem() {
         String table = TITLES + row(1, 5_000, 5_060, "completed") + row(2, 5_000, 5_060, "cancelled");
         take(table, false);
