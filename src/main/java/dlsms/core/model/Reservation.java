@@ -173,6 +173,14 @@ public record Reservation(
                         .isPresent();
     }
 
+    /**
+     * Returns whether the rules have made the check-in automatic since this reservation was made, as staff do when
+     * nobody can check in. A return from a break is then just as impossible.
+     */
+    public boolean isCheckInWaivedBy(BookingRules rules) {
+        return !details.noCheckIn() && rules.isEnabled(BookingRule.NO_CHECK_IN);
+    }
+
     public Reservation withGuestLeftLast(boolean isSet) {
         return party().guestLeftLast() == isSet ? this : with(details.with(party().withGuestLeftLast(isSet)));
     }

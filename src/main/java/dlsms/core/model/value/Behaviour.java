@@ -78,6 +78,8 @@ public enum Behaviour {
     NOTIFICATIONS_SKIP_PERIODS(Level.SEVEN),
     /** A user who accepts an offer for a party can give up their own seat for it. */
     PARTY_MOVES_TO_OFFER(Level.SEVEN),
+    /** An automatic check-in that begins during a stay keeps the seat during breaks, and excuses a late return. */
+    WAIVED_RETURNS(Level.SEVEN),
     /** An erasure removes the reasons of the staff's latest changes that affected the person. */
     ANNOUNCEMENT_ERASURE(Level.SEVEN),
     /** A backup can have the activity log from PostgreSQL, which the previous release can't read. */

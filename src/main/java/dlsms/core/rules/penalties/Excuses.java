@@ -95,6 +95,10 @@ public final class Excuses {
             case CONFIRMED_LATE -> reservation.party().confirmedLate();
             case LEFT_TO_GUESTS -> HostDepartures.wasLeftToGuests(context, reservation);
             case NO_CHECK_IN_NEEDED -> details.noCheckIn();
+            case CHECK_IN_WAIVED ->
+                context.has(Behaviour.WAIVED_RETURNS)
+                        && reservation.isReportedEmpty()
+                        && reservation.isCheckInWaivedBy(context.rules(reservation));
             case CHECK_IN_TIME_SHORTENED -> hadLessTimeToCheckIn(context, reservation);
             case MADE_AFTER_CANCELLATION_DEADLINE -> wasMadeAfterCancellationDeadline(context, reservation);
             case CANCELLED_BY_LIBRARY ->

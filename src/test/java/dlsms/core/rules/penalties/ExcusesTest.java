@@ -25,7 +25,7 @@ class ExcusesTest {
                         "NO_SHOW: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, CONFIRMED_LATE,"
                                 + " CHECK_IN_TIME_SHORTENED]",
                         "LATE_RETURN: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, OWN_SEAT_REPORT, LEFT_TO_GUESTS,"
-                                + " NO_CHECK_IN_NEEDED]",
+                                + " NO_CHECK_IN_NEEDED, CHECK_IN_WAIVED]",
                         "LATE_CANCELLATION: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, PENDING, CONFIRMED_LATE]",
                         "CANCELLATION_DEADLINE: [INTERRUPTED, SEAT_REPORTED, PENDING,"
                                 + " MADE_AFTER_CANCELLATION_DEADLINE]",

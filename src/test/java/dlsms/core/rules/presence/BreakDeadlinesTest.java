@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Proof;
 import dlsms.core.rules.Campus;
 import java.util.Optional;
@@ -76,5 +77,58 @@ class BreakDeadlinesTest {
         Reservation moved = accepted(campus.ann.moves(desk, OTHER_DESK));
 
         assertThat(accepted(campus.ann.stepsAway(moved)).checkInDeadline()).contains(campus.at("10:05"));
+    }
+
+    @Test
+    void runningBreakKeepsTheSeatOnceTheCheckInIsAutomatic() {
+        var campus = new Campus();
+        stepAwayBeforeTheCheckInBecomesAutomatic(campus);
+
+        campus.ticksUntil("11:59");
+        assertThat(campus.open(campus.ann)).hasSize(1);
+        campus.ticksUntil("12:00");
+        assertThat(campus.ann.details().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void runningBreakEndsDespiteAnAutomaticCheckInAtThePreviousLevel() {
+        var campus = new Campus(Level.SIX);
+        stepAwayBeforeTheCheckInBecomesAutomatic(campus);
+
+        campus.ticksUntil("09:00");
+
+        assertThat(campus.open(campus.ann)).isEmpty();
+        assertThat(campus.ann.details().pausedUntil()).isPresent();
+    }
+
+    private static void stepAwayBeforeTheCheckInBecomesAutomatic(Campus campus) {
+        campus.sets("{away_minutes: 20, late_return_counts: true, no_shows_max: 1}");
+        accepted(campus.ann.stepsAway(accepted(campus.ann.sitsDown(DESK, campus.at("12:00")))));
+        campus.sets("{first_day: '2026-03-02', last_day: '2026-03-02', no_check_in: true}");
+    }
+
+    @Test
+    void breakEndsAsUsualWhereTheCheckInWasAlwaysAutomatic() {
+        var campus = new Campus();
+        campus.sets("{away_minutes: 20, no_check_in: true}");
+        accepted(campus.ann.stepsAway(accepted(campus.ann.sitsDown(DESK, campus.at("12:00")))));
+
+        campus.ticksUntil("08:20");
+
+        assertThat(campus.open(campus.ann)).isEmpty();
+    }
+
+    @Test
+    void unansweredReportCostsOnlyTheSeatOnceTheCheckInIsAutomatic() {
+        var campus = new Campus();
+        campus.sets("{presence: 'code', late_return_counts: true, no_shows_max: 1}");
+        campus.library.checkIn(accepted(campus.ann.reserves(DESK, campus.from("08:00", "12:00"))));
+        accepted(campus.ben.does(new PresenceCommand.ReportEmpty(DESK, Optional.of(Proof.CODE))));
+        campus.sets("{first_day: '2026-03-02', last_day: '2026-03-02', no_check_in: true}");
+
+        campus.ticksUntil("08:15");
+
+        assertThat(campus.open(campus.ann)).isEmpty();
+        assertThat(campus.ann.details().pausedUntil()).isEmpty();
     }
 }
