@@ -74,7 +74,7 @@ public enum Behaviour {
     REQUEST_NOTICES(Level.SEVEN),
     /** The waitlist acts when a limit, a loan or a notified user's turn ends, and when an entry's time has passed. */
     WAITLIST_TIMERS(Level.SEVEN),
-    /** A notification by staff skips the waitlist entries that have a period. */
+    /** A notification by staff skips the waitlist entries that have a period, or are for a later day. */
     NOTIFICATIONS_SKIP_PERIODS(Level.SEVEN),
     /** A user who accepts an offer for a party can give up their own seat for it. */
     PARTY_MOVES_TO_OFFER(Level.SEVEN),

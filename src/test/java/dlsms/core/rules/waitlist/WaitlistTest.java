@@ -177,6 +177,19 @@ class WaitlistTest {
     }
 
     @Test
+    void notificationByStaffSkipsEntriesForALaterDay() {
+        var join = new LibraryCommand.JoinWaitlist(
+                new UserId(1), Optional.of(new SeatId(1)), "", Optional.of(Library.hour(24)));
+        WaitlistEntry entry = ((Outcome.WaitlistJoined) library.does(join.keepingPosition())).entry();
+
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
+
+        library.waitUntil(Library.hour(23));
+        assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "Come")))
+                .isEqualTo(new Outcome.Notified(entry.withNotifiedAt(library.now()), "S1", "Come"));
+    }
+
+    @Test
     void notificationByStaffUsesUpAnEntryWithAPeriodAtThePreviousLevel() {
         Library old = Library.openAt(Level.SIX);
         WaitlistEntry entry =
