@@ -2,13 +2,16 @@ package dlsms.service;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.User;
+import dlsms.core.model.value.TextRule;
 import dlsms.engine.port.Clock;
 import dlsms.engine.port.Deadline;
 import dlsms.net.gate.CallerAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The caller and the options of a call to a use case.
@@ -84,6 +87,13 @@ public record Call(
     public Call withActor(Actor newActor) {
         return new Call(
                 newActor, requestId, timeout, freshness, isCancelled, address, inputHash, expectedRevision, basis);
+    }
+
+    /** Returns a copy of this call that gives all of these reasons, or none if they are too long together. */
+    public Call withReasons(List<String> reasons) {
+        String joined =
+                reasons.stream().filter(reason -> !reason.isEmpty()).distinct().collect(Collectors.joining(", "));
+        return withReason(TextRule.REASON.problem(joined).isEmpty() ? joined : "");
     }
 
     /** Returns a copy of this call with a reason to show to the affected users. */

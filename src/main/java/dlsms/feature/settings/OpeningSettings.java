@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and sets the opening hours of places. Thread-safe. */
@@ -144,12 +143,8 @@ public final class OpeningSettings {
      * @param call must have an input hash, because a retry may result in another command
      */
     public OpeningHours setSpecialDays(Call call, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {
-        String reasons = requested.special().values().stream()
-                .map(SpecialDay::reason)
-                .filter(reason -> !reason.isEmpty())
-                .distinct()
-                .collect(Collectors.joining(", "));
-        Call withReason = call.withReason(TextRule.REASON.problem(reasons).isEmpty() ? reasons : "");
+        Call withReason = call.withReasons(
+                requested.special().values().stream().map(SpecialDay::reason).toList());
         HoursPlan plan = gateway.read(call, state -> HoursPlan.of(state, check(state, requested), choices));
         return gateway.change(withReason, plan.command(), OpeningHours.class);
     }

@@ -93,7 +93,7 @@ public enum Exemption {
     DRAW_POSTPONED(
             PromiseLimit.LATE_DRAW,
             "a new release time or time zone moved the draw past the start of an existing entry"),
-    IMPORTED(PromiseLimit.IMPORTS, "imports send no messages"),
+    IMPORTED(PromiseLimit.IMPORTS, "an imported reservation sends no message"),
 
     ALL_CANCELLED(PromiseLimit.CANCEL_ALL, "staff chose to move nobody"),
     LITTLE_TIME_LOST(PromiseLimit.LAST_MINUTES, "the user is checked in, and loses less than 15 minutes"),

@@ -26,6 +26,7 @@ import dlsms.service.Inputs;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -244,7 +245,8 @@ public final class ImportJob {
     void write(LibraryCommand command) {
         ByteString name = ByteString.copyFromUtf8(id()).concat(ByteString.copyFrom(CommandIdentity.of(command)));
         String requestId = UUID.nameUUIDFromBytes(name.toByteArray()).toString();
-        runStep(step -> gateway.propose(step.withRequestId(requestId), command));
+        List<String> reasons = ClosureReasons.of(this, command);
+        runStep(step -> gateway.propose(step.withRequestId(requestId).withReasons(reasons), command));
     }
 
     /** Repeats a read or a write while the node is overloaded, so that a rush of students only delays an import. */
