@@ -56,6 +56,25 @@ class StaffLoansTest {
     }
 
     @Test
+    void lockerWhoseKeyIsOverdueIsOfferedLast() {
+        int first = library.lockers("L1-L2").getFirst();
+        LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
+        String loan = "{'place_id':%d,'user':'1','first_day':'%s','last_day':'%s'}";
+        library.staff("/v1/loans", loan.formatted(first, today, today.plusDays(1)));
+        library.staff("/v1/loans/1:handOver", "{'key':'K-1'}");
+        library.later(Duration.ofDays(4));
+
+        staff.visit(clerk, "loans");
+        browser.press("#lend");
+        browser.press("#place-picker");
+
+        browser.await("#place-picker-matches li:last-child", "Key overdue");
+        assertThat(browser.ask("return document.querySelector('#place-picker').value")
+                        .toString())
+                .contains("L2");
+    }
+
+    @Test
     @Tier.Release
     void staffManageLockersFromCreationToAnOverdueKey() throws Exception {
         addPlaces();

@@ -6,11 +6,19 @@ import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { reasonField } from '../common/components.js';
-import { attempt, desk, branchPath } from '../common/desk.js';
+import { attempt, desk, branchPath, loadAllPages } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { SeatPicker } from '../common/seat-picker.js';
 import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
-import { submitChange, extensionField, placeChoices, placeName, termFields, termError } from './loan-parts.js';
+import {
+  submitChange,
+  enumLabel,
+  extensionField,
+  placeChoices,
+  placeName,
+  termFields,
+  termError,
+} from './loan-parts.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 
@@ -29,22 +37,34 @@ export const lendFreePlace = () =>
   attempt(async () => {
     const freePlaces = (await fetchPlaces()).filter((place) => placeState(place) === 'free');
     if (freePlaces.length) {
-      openLendingForm(freePlaces);
+      /** @type {{place: Place}[]} */
+      const overdueLoans = await loadAllPages(`${branchPath(desk.branch)}/loans?filter=OVERDUE`, 'loans');
+      openLendingForm(freePlaces, new Set(overdueLoans.map((loan) => loan.place.id)));
     } else {
       feedback.showProblem(say('lending.none-free'));
     }
   });
 
-/** @param {Place[]} places the places to choose from */
-export function openLendingForm(places) {
-  const picker = new SeatPicker(placeChoices(places)[0].id, 'place');
+/**
+ * @param {Place[]} places the places to choose from
+ * @param {Set<number>} overdueIds the places whose key is overdue. They come last, because no key can be issued yet
+ */
+export function openLendingForm(places, overdueIds = new Set()) {
+  const choices = [
+    ...placeChoices(places.filter(({ id }) => !overdueIds.has(id))),
+    ...placeChoices(places.filter(({ id }) => overdueIds.has(id))).map((choice) => ({
+      ...choice,
+      more: `${choice.more} · ${enumLabel('key', 'OVERDUE')}`,
+    })),
+  ];
+  const picker = new SeatPicker(choices[0].id, 'place');
   choosePerson(undefined);
   showChangeDialog({
     title: say('lending.lend'),
     content: (displaces) =>
       html`
     ${personPicker()}
-    ${picker.render(say('lending.place'), placeChoices(places))}
+    ${picker.render(say('lending.place'), choices)}
     ${termFields(isoDate(libraryNow()))}
     ${extensionField()}
     ${displaces ? html`<p class="small">${say('lending.no-reason')}</p>` : reasonField()}`,
