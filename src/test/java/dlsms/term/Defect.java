@@ -35,6 +35,7 @@ import dlsms.service.ReservationChange;
 import dlsms.term.judge.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -96,15 +97,9 @@ public enum Defect {
             Decision right = rules.decide(state, actor, now, command);
             return switch (this) {
                 case NONE, OMITTED_STEPS, UNCONFIRMED_OFFERS -> right;
-                case OFFERS_EXPIRE_AT_NIGHT ->
-                    changeNightOffers(
-                            state, command, right, offer -> offer.withUntil(now.plus(Duration.ofMinutes(10))));
+                case OFFERS_EXPIRE_AT_NIGHT -> shortenNightOffers(state, now, command, right);
                 case OVERLONG_NIGHT_OFFERS ->
-                    changeNightOffers(
-                            state,
-                            command,
-                            right,
-                            offer -> offer.withUntil(offer.slot().end()));
+                    command instanceof LibraryCommand.Tick ? prolongNightOffers(state, now, right) : right;
                 case IGNORED_MAIL_QUEUE ->
                     command instanceof LibraryCommand.Tick ? tickWithEmptyQueue(rules, state, now) : right;
                 case DEAF_GATES ->
@@ -261,8 +256,8 @@ public enum Defect {
     }
 
     /** Offers are made after the decision, so they are changed by the command that queues their message. */
-    private static Decision changeNightOffers(
-            LibraryState state, LibraryCommand command, Decision right, UnaryOperator<Offer> change) {
+    private static Decision shortenNightOffers(
+            LibraryState state, Instant now, LibraryCommand command, Decision right) {
         if (!(command instanceof MessagingCommand.QueueMessages queue)) {
             return right;
         }
@@ -273,19 +268,35 @@ public enum Defect {
                         .flatMap(notice -> state.waitlistOf(notice.user()).stream()
                                 .filter(entry -> entry.notified().equals(Optional.of(notice.time()))))
                         .distinct()
-                        .filter(Defect::hasOfferUntilMorning)
+                        .filter(entry -> entry.offer().flatMap(Offer::deadline).isPresent() && lastsUntilMorning(entry))
                         .map(entry -> LibraryEvent.Changed.updated(
                                 Cause.OFFER_ADJUSTED,
                                 entry,
-                                entry.with(entry.offer().map(change)))));
+                                entry.with(entry.offer()
+                                        .map(offer -> offer.withUntil(now.plus(Duration.ofMinutes(10))))))));
     }
 
     /** No rules of a term give three hours to answer. */
-    private static boolean hasOfferUntilMorning(WaitlistEntry entry) {
+    private static boolean lastsUntilMorning(WaitlistEntry entry) {
         return entry.offer()
-                .flatMap(Offer::deadline)
-                .filter(entry.notified().orElseThrow().plus(Duration.ofHours(3))::isBefore)
-                .isPresent();
+                .orElseThrow()
+                .until()
+                .isAfter(entry.notified().orElseThrow().plus(Duration.ofHours(3)));
+    }
+
+    /** Replaces a tick that would pass on offers from the night. Whatever else is due is left to the next tick. */
+    private static Decision prolongNightOffers(LibraryState state, Instant now, Decision tick) {
+        List<LibraryEvent> events = new ArrayList<>();
+        for (WaitlistEntry entry : state.waitlist().expiredOffers(now, Integer.MAX_VALUE)) {
+            Offer offer = entry.offer().orElseThrow();
+            if (!offer.isPassedOn() && offer.slot().end().isAfter(now) && lastsUntilMorning(entry)) {
+                events.add(LibraryEvent.Changed.updated(
+                        Cause.OFFER_ADJUSTED,
+                        entry,
+                        entry.with(Optional.of(offer.withUntil(offer.slot().end())))));
+            }
+        }
+        return events.isEmpty() ? tick : new Decision(tick.outcome(), events);
     }
 
     private static Decision tickWithEmptyQueue(LibraryRules rules, LibraryState state, Instant now) {

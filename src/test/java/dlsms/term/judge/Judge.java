@@ -39,6 +39,7 @@ import java.util.function.Consumer;
  *       undoing, restoring and confirming an invitation.
  *   <li>The length of a suspension, and the charges for no-shows and guests, which the judge reads from the account.
  *   <li>Whether use counts that ended under other rules, or in a stay that the library changed.
+ *   <li>Whether a hold ends in time, because a held seat doesn't count as free.
  *   <li>The order of the waitlist, except for displaced winners, and offers after longer hours or relaxed rules.
  *   <li>Whether users are told when a change of a seat makes their draw entry impossible.
  *   <li>For entries without a period: gaps under 15 minutes, and places whose rules refuse the shortest reservation.
