@@ -1,6 +1,7 @@
 package dlsms.core.backup;
 
 import dlsms.core.codec.CorruptDataException;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Micros;
 import dlsms.core.storage.AppliedRecords;
 import dlsms.core.storage.AppliedState;
@@ -133,13 +134,24 @@ public final class NewClusterDatabase {
     // Shifts the index and the last ids. Modifies the stored record rather than its decoded form, so that fields of
     // later releases are preserved.
     private static AppliedRecord shift(AppliedRecord applied) {
-        return applied.toBuilder()
+        return withLoanIdsShifted(applied)
                 .setIndex(applied.getIndex() + SKIPPED_INDEX_COUNT)
                 .setLastUserId(shift(applied.getLastUserId()))
                 .setLastSeatId(shift(applied.getLastSeatId()))
                 .setLastReservationId(shift(applied.getLastReservationId()))
                 .setLastWaitlistId(shift(applied.getLastWaitlistId()))
                 .build();
+    }
+
+    private static AppliedRecord.Builder withLoanIdsShifted(AppliedRecord applied) {
+        if (applied.getLevel() < Behaviour.UNIQUE_LOAN_IDS.level().number()) {
+            return applied.toBuilder();
+        }
+        return applied.toBuilder()
+                .setLastLoanPlaceId(shift(applied.getLastLoanPlaceId()))
+                .setLastLoanId(shift(applied.getLastLoanId()))
+                .setLastAllocationId(shift(applied.getLastAllocationId()))
+                .setLastApplicationId(shift(applied.getLastApplicationId()));
     }
 
     private static int shift(int lastId) {

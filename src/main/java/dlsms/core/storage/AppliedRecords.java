@@ -4,6 +4,7 @@ import dlsms.core.codec.LevelCodec;
 import dlsms.core.model.NameRetention;
 import dlsms.core.model.UpgradeHold;
 import dlsms.core.model.state.LastIds;
+import dlsms.core.model.state.LastLoanIds;
 import dlsms.core.model.state.Retention;
 import dlsms.core.model.value.Micros;
 import dlsms.engine.raft.LogPosition;
@@ -37,7 +38,12 @@ public final class AppliedRecords {
                         record.getLastUserId(),
                         record.getLastSeatId(),
                         record.getLastReservationId(),
-                        record.getLastWaitlistId()),
+                        record.getLastWaitlistId(),
+                        new LastLoanIds(
+                                record.getLastLoanPlaceId(),
+                                record.getLastLoanId(),
+                                record.getLastAllocationId(),
+                                record.getLastApplicationId())),
                 // Records written before retention existed contain 0, which means that nothing has been deleted.
                 new Retention(
                         record.getRetentionDays(),
@@ -72,6 +78,10 @@ public final class AppliedRecords {
                 .setLastSeatId(appliedState.lastIds().seat())
                 .setLastReservationId(appliedState.lastIds().reservation())
                 .setLastWaitlistId(appliedState.lastIds().waitlist())
+                .setLastLoanPlaceId(appliedState.lastIds().loans().place())
+                .setLastLoanId(appliedState.lastIds().loans().loan())
+                .setLastAllocationId(appliedState.lastIds().loans().allocation())
+                .setLastApplicationId(appliedState.lastIds().loans().application())
                 .setRetentionDays(appliedState.retention().days())
                 .setNextKeptReservationId(appliedState.retention().oldestKept())
                 .setKeepNamesDays(appliedState.retention().names().days())

@@ -8,6 +8,7 @@ import dlsms.core.model.Announcement;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.MessageProgress;
 import dlsms.core.model.Policy;
+import dlsms.core.model.state.LastLoanIds;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.NoticeId;
@@ -229,9 +230,16 @@ class BackupTest {
         }
     }
 
-    /** Calendar apps may have seen later versions of the entries. */
     @Test
-    void allCalendarEntriesCountAsChangedByARestore() {
+    void restoreSkipsTheIdsOfLoansToo() {
+        writeAtNewestLevel(Map.of());
+
+        AppliedState after = Restore.into(target(false), file(backup())).appliedState();
+
+        assertThat(after.lastIds().loans()).isEqualTo(new LastLoanIds(10_000_000, 10_000_000, 10_000_000, 10_000_000));
+    }
+
+    private void writeAtNewestLevel(Map<Long, Optional<Instant>> calendarChanges) {
         AppliedState before = source.records.load(new LibraryState(Policy.DEFAULT));
         var applied = new AppliedState(
                 before.position(),
@@ -244,9 +252,23 @@ class BackupTest {
                 before.setBack(),
                 before.outageEnd(),
                 0);
-        Map<Long, Optional<Instant>> times = Map.of(7L, Optional.of(NOON));
         source.records.write(new StateChange(
-                applied, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), times, List.of(), 1));
+                applied,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                calendarChanges,
+                List.of(),
+                1));
+    }
+
+    /** Calendar apps may have seen later versions of the entries. */
+    @Test
+    void allCalendarEntriesCountAsChangedByARestore() {
+        writeAtNewestLevel(Map.of(7L, Optional.of(NOON)));
         Instant start = Instant.now().truncatedTo(ChronoUnit.MICROS);
 
         Restore.into(target(false), file(backup()));

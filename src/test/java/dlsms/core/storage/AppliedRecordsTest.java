@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.model.UpgradeHold;
 import dlsms.core.model.state.LastIds;
+import dlsms.core.model.state.LastLoanIds;
 import dlsms.core.model.state.Retention;
 import dlsms.core.model.value.Level;
 import dlsms.engine.port.NodeTooOldException;
@@ -21,7 +22,7 @@ class AppliedRecordsTest {
                 new LogPosition(3, 9),
                 4,
                 5,
-                new LastIds(1, 2, 3, 4),
+                new LastIds(1, 2, 3, 4, new LastLoanIds(5, 6, 7, 8)),
                 new Retention(7, 2),
                 level,
                 hold,

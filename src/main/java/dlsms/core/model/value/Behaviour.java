@@ -80,6 +80,8 @@ public enum Behaviour {
     PARTY_MOVES_TO_OFFER(Level.SEVEN),
     /** An automatic check-in that begins during a stay keeps the seat during breaks, and excuses a late return. */
     WAIVED_RETURNS(Level.SEVEN),
+    /** The ids of deleted loans, loan places and applications are not reused. */
+    UNIQUE_LOAN_IDS(Level.SEVEN),
     /** An erasure removes the reasons of the staff's latest changes that affected the person. */
     ANNOUNCEMENT_ERASURE(Level.SEVEN),
     /** A backup can have the activity log from PostgreSQL, which the previous release can't read. */

@@ -13,7 +13,6 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.command.AllocationCommand;
-import dlsms.core.model.state.LoanBook;
 import dlsms.core.model.value.MachineAccountIds;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -93,7 +92,7 @@ public final class AllocationRules {
                 return Decision.of(refusal.get());
             }
         }
-        int number = LoanBook.nextNumber(draft.loanBook().allocations());
+        int number = draft.context().state().lastLoanIds().allocation() + 1;
         var allocation = new Allocation(
                 number, terms, period, draft.now(), DrawProgress.NONE, List.of(), Optional.empty(), false);
         terms.places().forEach(draft::markPlaceChanged);

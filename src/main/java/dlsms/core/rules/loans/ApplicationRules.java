@@ -16,7 +16,6 @@ import dlsms.core.model.RuleTerms;
 import dlsms.core.model.User;
 import dlsms.core.model.command.AllocationCommand;
 import dlsms.core.model.state.Applications;
-import dlsms.core.model.state.LoanBook;
 import dlsms.core.rules.context.Decision;
 import dlsms.engine.hash.Sha256;
 import java.time.LocalDate;
@@ -83,7 +82,7 @@ final class ApplicationRules {
             code = Ticket.code(Sha256.of(code));
         }
         var application = new Application(
-                LoanBook.nextNumber(draft.loanBook().applications()),
+                draft.context().state().lastLoanIds().application() + 1,
                 allocation.number(),
                 draft.context().actor().user(),
                 ticket.withCode(code),

@@ -87,7 +87,7 @@ final class LoanImport {
         if (loanBook.places().size() + addedPlaceCount >= LoanLimits.LOAN_PLACES_MAX) {
             return Decision.of(Refusal.limitReached("loanPlacesMax", LoanLimits.LOAN_PLACES_MAX));
         }
-        int number = LoanBook.nextNumber(loanBook.places()) + addedPlaceCount;
+        int number = context.state().lastLoanIds().place() + 1 + addedPlaceCount;
         addedPlaceCount += 1;
         return setLoans(draft, draft.addPlace(newPlace.withNumber(number)), item);
     }
@@ -166,7 +166,8 @@ final class LoanImport {
                         .map(importedKey -> new LoanKey(
                                 LoanKey.State.OUT, importedKey.name(), importedKey.isCode(), draft.now(), List.of())))
                 .orElse(LoanKey.NONE);
-        int number = before.map(Loan::number).orElse(LoanBook.nextNumber(loanBook.loans()) + addedLoanCount);
+        int number =
+                before.map(Loan::number).orElse(context.state().lastLoanIds().loan() + 1 + addedLoanCount);
         var after = new Loan(
                 number,
                 place.number(),

@@ -98,7 +98,7 @@ final class LoanPlaceRules {
         List<LibraryEvent> events = new ArrayList<>();
         for (LoanPlace place : newPlaces) {
             if (existing.add(uniqueKey(place))) {
-                int number = LoanBook.nextNumber(book.places()) + events.size();
+                int number = context.state().lastLoanIds().place() + 1 + events.size();
                 events.add(LibraryEvent.Changed.added(
                         Cause.LOAN_PLACE_ADDED,
                         new LoanPlace(
