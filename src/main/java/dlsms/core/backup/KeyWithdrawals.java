@@ -125,7 +125,8 @@ final class KeyWithdrawals {
                 details.signedOutTime(),
                 details.access()
                         .withRightsBlocked(user.isPrivileged())
-                        .withImportedBlocks(blocked.access().importedBlocks()),
+                        .withImportedBlocks(blocked.access().importedBlocks())
+                        .with(blocked.access().importedDates()),
                 details.history(),
                 details.identities(),
                 details.subscriptions());

@@ -7,6 +7,7 @@ import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.EndedSessions;
 import dlsms.core.model.Groups;
+import dlsms.core.model.ImportedDates;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.TermsOfUse;
 import dlsms.core.model.User;
@@ -93,6 +94,7 @@ public final class UserCodec {
                         .setTermsAccepted(Micros.of(accepted.time()))
                         .setTermsLanguage(accepted.language()));
         details.access().block().until().map(Micros::of).ifPresent(record::setBlockedUntil);
+        encode(details.access().importedDates()).ifPresent(record::setImportedDates);
         Assignment assignment = details.access().assignment();
         if (assignment.hasExplicitRole()) {
             record.setAssignment(encode(assignment));
@@ -141,6 +143,7 @@ public final class UserCodec {
                         details.getImportedBlocksList().stream()
                                 .map(BlockCause::valueOf)
                                 .toList(),
+                        decode(details.getImportedDates()),
                         new Block(
                                 details.getBlockReason(),
                                 ValueCodec.optionalInstant(details.hasBlockedUntil(), details.getBlockedUntil())),
@@ -161,6 +164,22 @@ public final class UserCodec {
                 details.getSubscriptionsList().stream()
                         .map(SubscriptionCodec::decode)
                         .toList());
+    }
+
+    private static Optional<dlsms.wire.command.ImportedDates> encode(ImportedDates dates) {
+        if (dates.equals(ImportedDates.NONE)) {
+            return Optional.empty();
+        }
+        var record = dlsms.wire.command.ImportedDates.newBuilder();
+        dates.validUntil().map(Micros::of).ifPresent(record::setValidUntil);
+        dates.blockedUntil().map(Micros::of).ifPresent(record::setBlockedUntil);
+        return Optional.of(record.build());
+    }
+
+    private static ImportedDates decode(dlsms.wire.command.ImportedDates dates) {
+        return new ImportedDates(
+                ValueCodec.optionalInstant(dates.hasValidUntil(), dates.getValidUntil()),
+                ValueCodec.optionalInstant(dates.hasBlockedUntil(), dates.getBlockedUntil()));
     }
 
     private static Branches encode(Assignment assignment) {
@@ -319,6 +338,7 @@ public final class UserCodec {
                 user.addLiftedBlocks(cause.name());
             }
         });
+        encode(row.dates()).ifPresent(user::setDates);
         return user;
     }
 
@@ -327,7 +347,11 @@ public final class UserCodec {
         user.getBlocksList().forEach(cause -> blocks.put(BlockCause.valueOf(cause), true));
         user.getLiftedBlocksList().forEach(cause -> blocks.put(BlockCause.valueOf(cause), false));
         return new LibraryCommand.UserRow(
-                user.getStudentId(), decodeChange(user.getChange()), user.getCodeHash(), blocks);
+                user.getStudentId(),
+                decodeChange(user.getChange()),
+                user.getCodeHash(),
+                blocks,
+                decode(user.getDates()));
     }
 
     static LibraryCommand decode(ImportUsers command) {

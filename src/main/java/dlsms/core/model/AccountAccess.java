@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  * @param rightsBlocked true if the account is blocked and the block also disables its staff rights. A stored block
  *     without this flag leaves the staff rights in force
  * @param importedBlocks why imports have blocked the account. Only staff can lift a block without such a cause
+ * @param importedDates when imported blocks begin or end by themselves
  * @param block the reason and end of a block by staff
  * @param addedGroups the groups that staff have added, which imports and sign-ins don't remove
  * @param calendarRenewals a number that increases whenever the user's calendar gets a new URL
@@ -28,6 +29,7 @@ public record AccountAccess(
         Assignment assignment,
         boolean rightsBlocked,
         List<BlockCause> importedBlocks,
+        ImportedDates importedDates,
         Block block,
         Groups addedGroups,
         int calendarRenewals,
@@ -42,6 +44,7 @@ public record AccountAccess(
             Assignment.NONE,
             false,
             List.of(),
+            ImportedDates.NONE,
             Block.NONE,
             Groups.NONE,
             0,
@@ -57,6 +60,7 @@ public record AccountAccess(
     public AccountAccess {
         assignment = Defaults.shared(assignment, Assignment.NONE);
         importedBlocks = List.copyOf(importedBlocks);
+        importedDates = Defaults.shared(importedDates, ImportedDates.NONE);
         block = Defaults.shared(block, Block.NONE);
         addedGroups = Defaults.shared(addedGroups, Groups.NONE);
         endedSessions = Defaults.shared(endedSessions, EndedSessions.NONE);
@@ -72,6 +76,10 @@ public record AccountAccess(
 
     public AccountAccess withImportedBlocks(List<BlockCause> value) {
         return copyWith(copy -> copy.importedBlocks = value);
+    }
+
+    public AccountAccess with(ImportedDates value) {
+        return copyWith(copy -> copy.importedDates = value);
     }
 
     public AccountAccess with(Block value) {
@@ -126,6 +134,7 @@ public record AccountAccess(
                 copy.assignment,
                 copy.rightsBlocked,
                 copy.importedBlocks,
+                copy.importedDates,
                 copy.block,
                 copy.addedGroups,
                 copy.calendarRenewals,
@@ -145,6 +154,7 @@ public record AccountAccess(
         Assignment assignment = assignment();
         boolean rightsBlocked = rightsBlocked();
         List<BlockCause> importedBlocks = importedBlocks();
+        ImportedDates importedDates = importedDates();
         Block block = block();
         Groups addedGroups = addedGroups();
         int calendarRenewals = calendarRenewals();
@@ -166,6 +176,7 @@ public record AccountAccess(
             hash.add("rights blocked");
         }
         importedBlocks.forEach(cause -> hash.add("imported block").add(cause.name()));
+        importedDates.hashInto(hash);
         block.hashInto(hash);
         addedGroups.names().forEach(name -> hash.add("added group").add(name));
         if (calendarRenewals > 0) {

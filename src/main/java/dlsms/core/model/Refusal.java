@@ -353,7 +353,9 @@ public enum Refusal {
     /** The host has invited a guest too often. Reports the guest, and when the next invitation is allowed. */
     INVITED_TOO_OFTEN(Kind.EXHAUSTED, "This person was invited too often: %s"),
     /** The loan is of a locker or a carrel that is not a seat, or it has not begun. */
-    NO_LENT_SEAT(Kind.PRECONDITION, "This loan is not for a seat, or it has not begun");
+    NO_LENT_SEAT(Kind.PRECONDITION, "This loan is not for a seat, or it has not begun"),
+    /** The reservation would start after the day that an import gave as the account's {@code valid_until}. */
+    ACCOUNT_NOT_VALID_THEN(Kind.PRECONDITION, "The account is no longer valid at that time: please ask the library");
 
     private final Kind kind;
     private final String text;

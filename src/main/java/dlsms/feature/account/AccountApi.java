@@ -5,6 +5,7 @@ import com.google.protobuf.Timestamp;
 import dlsms.core.codec.NamedFieldCodec;
 import dlsms.core.model.Block;
 import dlsms.core.model.Groups;
+import dlsms.core.model.ImportedDates;
 import dlsms.core.model.Penalties;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.command.UserChange;
@@ -513,6 +514,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         Block block = user.details().access().block();
         Optional.of(block.reason()).filter(reason -> !reason.isEmpty()).ifPresent(message::setBlockReason);
         block.until().map(Convert::timestamp).ifPresent(message::setBlockedUntilTime);
+        ImportedDates dates = user.details().access().importedDates();
+        dates.validUntil().map(Convert::timestamp).ifPresent(message::setValidUntilTime);
+        dates.blockedUntil().map(Convert::timestamp).ifPresent(message::setImportedBlockEndTime);
         user.details()
                 .access()
                 .importedBlocks()

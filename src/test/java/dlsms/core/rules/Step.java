@@ -7,6 +7,7 @@ import dlsms.core.model.AccountFlag;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.Groups;
+import dlsms.core.model.ImportedDates;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.ProfileField;
@@ -270,7 +271,10 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
                                         spellingVariant("S" + user),
                                         userChange(),
                                         "code",
-                                        new TreeMap<>(Map.of(BlockCause.values()[from & 3], length % 3 == 0))),
+                                        new TreeMap<>(Map.of(BlockCause.values()[from & 3], length % 3 == 0)),
+                                        new ImportedDates(
+                                                Optional.of(now.plusSeconds(60L * Math.abs(length))),
+                                                Optional.of(now.plusSeconds(60L * Math.abs(from))))),
                                 new LibraryCommand.UserRow("I" + from % 3, UserChange.NONE, "")),
                         length % 100 + 1);
             case IMPORT_SEATS ->

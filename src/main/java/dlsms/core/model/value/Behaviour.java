@@ -54,7 +54,7 @@ public enum Behaviour {
     SEVERAL_GROUPS(Level.SEVEN),
     /** A block keeps its reason, can have an end, and can cancel the user's reservations. */
     BLOCK_TERMS(Level.SEVEN),
-    /** An account records why an import blocked it, and imports lift only such blocks. */
+    /** An account records why an import blocked it and the import's dates, and imports lift only such blocks. */
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */
     UNIQUE_CARDS(Level.SEVEN),

@@ -1,20 +1,34 @@
 package dlsms.core.rules.accounts;
 
+import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountFlag;
 import dlsms.core.model.BlockCause;
+import dlsms.core.model.Cause;
+import dlsms.core.model.ImportedDates;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.ChangedUsers;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Decides which blocks an imported row sets and lifts. Each column lifts only its own block, because a library may
- * import several lists. A block by staff is left to them.
+ * import several lists. A block by staff is left to them. A date that is yet to come is stored, and then has the effect
+ * of importing it again.
  */
 public final class ImportedBlocks {
 
@@ -30,12 +44,65 @@ public final class ImportedBlocks {
                 : row.change().withBlocked(Optional.of(!causesAfter(user, row).isEmpty()));
     }
 
+    /** Applies the row to an account. */
+    static User apply(RuleContext context, User before, LibraryCommand.UserRow row) {
+        UserChange change = AddedGroups.keepIn(changeOf(context.state(), before, row), before);
+        User after = UserRules.applyChange(context, change, before);
+        if (!context.has(Behaviour.IMPORTED_BLOCKS)) {
+            return after;
+        }
+        AccountAccess access = after.details().access().with(datesAfter(before, row));
+        return withCauses(before, row, after.with(after.details().with(access)));
+    }
+
+    /** Sets and lifts the blocks whose imported dates have come. */
+    public static List<LibraryEvent> applyDueDates(RuleContext context, ChangedUsers changedUsers, int max) {
+        List<LibraryEvent> events = new ArrayList<>();
+        for (UserId id : context.state().importedDates().due(context.now(), max)) {
+            User before = changedUsers.find(context.state(), id).orElseThrow();
+            User after = apply(context, before, rowOfDueDates(context, before));
+            changedUsers.put(after);
+            events.add(LibraryEvent.Changed.updated(Cause.USER_CHANGED, before, after));
+        }
+        return events;
+    }
+
+    private static LibraryCommand.UserRow rowOfDueDates(RuleContext context, User user) {
+        ImportedDates dates = user.details().access().importedDates();
+        SortedMap<BlockCause, Boolean> blocks = new TreeMap<>();
+        if (dates.validUntil().filter(time -> !time.isAfter(context.now())).isPresent()) {
+            blocks.put(BlockCause.VALID_UNTIL, true);
+        }
+        if (dates.blockedUntil().filter(time -> !time.isAfter(context.now())).isPresent()) {
+            blocks.put(BlockCause.BLOCKED_UNTIL, false);
+        }
+        return new LibraryCommand.UserRow(user.studentId(), UserChange.NONE, "", blocks, ImportedDates.NONE);
+    }
+
+    /** Refuses a stay that would start after the user's imported {@code valid_until}. */
+    public static Optional<Outcome.Rejected> checkValidAt(RuleContext context, UserId id, Instant start) {
+        return context.state()
+                .user(id)
+                .filter(user -> !user.isPrivileged())
+                .flatMap(user -> user.details().access().importedDates().validUntil())
+                .filter(end -> !start.isBefore(end))
+                .map(_ -> Refusal.ACCOUNT_NOT_VALID_THEN.rejected());
+    }
+
+    private static ImportedDates datesAfter(User user, LibraryCommand.UserRow row) {
+        ImportedDates before = user.details().access().importedDates();
+        ImportedDates imported = user.isPrivileged() ? ImportedDates.NONE : row.dates();
+        return new ImportedDates(
+                (row.blocks().containsKey(BlockCause.VALID_UNTIL) ? imported : before).validUntil(),
+                (row.blocks().containsKey(BlockCause.BLOCKED_UNTIL) ? imported : before).blockedUntil());
+    }
+
     /** Records why the row leaves the account blocked, also for the time after a block by staff has ended. */
-    static User withCauses(LibraryState state, User before, LibraryCommand.UserRow row, User after) {
+    private static User withCauses(User before, LibraryCommand.UserRow row, User after) {
         // An export says yes for a block with an end too, which must not make it permanent.
         boolean outlastsBlock = before.details().access().block().until().isPresent()
                 && !row.change().blocked().orElse(false);
-        if (!state.has(Behaviour.IMPORTED_BLOCKS) || before.details().isBlockedByStaff() && !outlastsBlock) {
+        if (before.details().isBlockedByStaff() && !outlastsBlock) {
             return after;
         }
         return after.with(after.details().with(after.details().access().withImportedBlocks(causesAfter(before, row))));

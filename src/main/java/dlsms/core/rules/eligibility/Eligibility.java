@@ -6,6 +6,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.TermsOfUse;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.accounts.ImportedBlocks;
 import dlsms.core.rules.accounts.TermsRules;
 import dlsms.core.rules.accounts.UserRules;
 import dlsms.core.rules.context.BookingAttempt;
@@ -116,7 +117,12 @@ public final class Eligibility {
             case APPROVAL -> PartyChecks.checkExtension(attempt);
             case DRAW_OVER -> DrawChecks.checkNotInProgress(attempt);
             case FREE_SEAT -> AvailabilityChecks.checkSeat(attempt);
-            case STANDING -> UserRules.checkMayReserve(attempt.context(), attempt.user(), attempt.seat());
+            case STANDING ->
+                UserRules.checkMayReserve(attempt.context(), attempt.user(), attempt.seat())
+                        .or(() -> ImportedBlocks.checkValidAt(
+                                attempt.context(),
+                                attempt.user(),
+                                attempt.slot().start()));
             case GROUP -> attempt.checkEachDay(day -> BookingRuleChecks.checkGroup(day.rules()));
             case NOTICE -> DeadlineRules.checkLeadTime(attempt);
             case SLOTS -> attempt.checkAsRequested(SlotRules::check);

@@ -12,6 +12,7 @@ import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountFlag;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.Groups;
+import dlsms.core.model.ImportedDates;
 import dlsms.core.model.Policy;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
@@ -306,16 +307,23 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
             change = change.with(flag, reader.parseBoolean(line, PeopleColumns.of(flag)));
         }
         SortedMap<BlockCause, Boolean> blocks = new TreeMap<>();
-        if (change.blocked().isEmpty()) {
+        ImportedDates upcoming = ImportedDates.NONE;
+        if (change.blocked().isPresent()) { // this overrides the row's dates, so their earlier values no longer apply
+            dates.stream().flatMap(AccountDates::causes).forEach(cause -> blocks.put(cause, false));
+        } else {
             status.flatMap(StudentStatus::parse)
                     .ifPresent(known -> blocks.put(BlockCause.STATUS, known == StudentStatus.LEFT));
-            dates.ifPresent(each -> blocks.putAll(each.readBlocks(line, reader)));
+            if (dates.isPresent()) {
+                AccountDates.Result result = dates.get().read(line, reader);
+                blocks.putAll(result.blocks());
+                upcoming = result.upcoming();
+            }
         }
         if (!liftsBlocks) {
             return new LibraryCommand.UserRow(
                     id, blocks.containsValue(true) ? change.withBlocked(Optional.of(true)) : change, "");
         }
-        return new LibraryCommand.UserRow(id, change, "", blocks);
+        return new LibraryCommand.UserRow(id, change, "", blocks, upcoming);
     }
 
     @Override
@@ -459,11 +467,20 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
             return "stays blocked, now by " + causes.toString().toLowerCase(Locale.ROOT) + "; ";
         }
         if (!before.isSelfRegistered() || after.isSelfRegistered()) {
-            return "";
+            return datesRemark(before.details(), after.details());
         }
         return after.passwordHash().isEmpty()
                 ? "self-registered, and gets a code instead of its password; "
                 : "self-registered, and has confirmed this email address; ";
+    }
+
+    /** The export has no dates, so without this remark the report would list a change and name no difference. */
+    private static String datesRemark(AccountDetails before, AccountDetails after) {
+        boolean haveNewDates =
+                !before.access().importedDates().equals(after.access().importedDates());
+        return haveNewDates && before.isBlocked() == after.isBlocked()
+                ? "has new dates in valid_until or blocked_until; "
+                : "";
     }
 
     @Override
@@ -488,7 +505,8 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
 
     @Override
     public LibraryCommand.UserRow withCode(LibraryCommand.UserRow row, ImportCodes codes) {
-        return new LibraryCommand.UserRow(row.studentId(), row.change(), codes.hash(row.studentId()), row.blocks());
+        return new LibraryCommand.UserRow(
+                row.studentId(), row.change(), codes.hash(row.studentId()), row.blocks(), row.dates());
     }
 
     @Override

@@ -12,6 +12,7 @@ import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.text.ErrorValues;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -282,5 +283,10 @@ public final class CellReader {
                 reportProblem(line, column, "'" + line.cell(column) + "' is already in row " + earlierRow);
             }
         }
+    }
+
+    /** Returns when the day begins in the time zone of the whole library. */
+    public Instant startOfDay(LocalDate day) {
+        return calendars.at(Scope.ALL).startOfDay(day);
     }
 }

@@ -43,6 +43,7 @@ const refusalTextKeys = /** @type {Record<string, Text>} */ ({
   OFFERED: 'staff.because-offered',
   DRAW_UNDER_WAY: 'staff.because-draw',
   BLOCKED: 'staff.because-blocked',
+  ACCOUNT_NOT_VALID_THEN: 'staff.because-not-valid',
 });
 
 /** @param {string} reason */

@@ -26,6 +26,7 @@ import dlsms.core.model.Groups;
 import dlsms.core.model.Guest;
 import dlsms.core.model.GuestRemoval;
 import dlsms.core.model.ImportSource;
+import dlsms.core.model.ImportedDates;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.LocalPeriod;
 import dlsms.core.model.OpeningHours;
@@ -122,6 +123,7 @@ final class PinnedLevelFour {
                 new Assignment(StaffRole.DESK, List.of("Main"), false),
                 true,
                 List.of(),
+                ImportedDates.NONE,
                 Block.NONE,
                 Groups.NONE,
                 1,

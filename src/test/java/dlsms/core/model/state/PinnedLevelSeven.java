@@ -7,6 +7,7 @@ import dlsms.core.model.AccountSecurity;
 import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.Groups;
+import dlsms.core.model.ImportedDates;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.Loan;
 import dlsms.core.model.Offer;
@@ -133,8 +134,9 @@ final class PinnedLevelSeven {
     }
 
     private static User userBlockedByImport() {
-        AccountDetails details =
-                AccountDetails.NEW.with(AccountAccess.NONE.withImportedBlocks(List.of(BlockCause.STATUS)));
+        AccountDetails details = AccountDetails.NEW.with(AccountAccess.NONE
+                .withImportedBlocks(List.of(BlockCause.STATUS))
+                .with(new ImportedDates(Optional.of(PinnedState.time(3)), Optional.of(PinnedState.time(2)))));
         var user = new User(new UserId(70), "S70", "Gil", "", Role.STUDENT, Instant.EPOCH, details);
         return UserChange.NONE.withBlocked(Optional.of(true)).applyTo(user);
     }

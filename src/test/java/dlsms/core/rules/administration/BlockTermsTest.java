@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
+import dlsms.core.model.ImportedDates;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Role;
 import dlsms.core.notification.PersonalNotices;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
@@ -103,7 +105,8 @@ class BlockTermsTest {
     @ValueSource(booleans = {true, false})
     void studentWhoHasLeftStaysBlockedAfterTheEnd(boolean isImportedFirst) {
         String id = campus.library.state.user(campus.ann.id()).orElseThrow().studentId();
-        var row = new LibraryCommand.UserRow(id, UserChange.NONE, "", new TreeMap<>(Map.of(BlockCause.STATUS, true)));
+        var row = new LibraryCommand.UserRow(
+                id, UserChange.NONE, "", new TreeMap<>(Map.of(BlockCause.STATUS, true)), ImportedDates.NONE);
         List<Runnable> steps = List.of(
                 () -> campus.library.does(new LibraryCommand.ImportUsers(List.of(row), 0)),
                 () -> changeAnn(block(Optional.of(campus.at("12:00")), false), "Noise"));
@@ -114,6 +117,54 @@ class BlockTermsTest {
         assertThat(ann().isBlocked()).isTrue();
         assertThat(ann().access().block()).isEqualTo(Block.NONE);
         assertThat(ann().access().importedBlocks()).containsExactly(BlockCause.STATUS);
+    }
+
+    @Test
+    void importedDatesEndAndBeginBlocksByThemselves() {
+        importAnnsDates("10:00", "12:00");
+
+        campus.ticksUntil("09:59");
+        refused(Refusal.BLOCKED, campus.ann.reserves(DESK, campus.from("11:00", "12:00")));
+        campus.ticksUntil("10:00");
+        accepted(campus.ann.reserves(DESK, campus.from("11:00", "12:00")));
+        refused(Refusal.ACCOUNT_NOT_VALID_THEN, campus.ann.reserves(DESK, campus.from("12:00", "13:00")));
+        refused(Refusal.ACCOUNT_NOT_VALID_THEN, campus.ann.waitsFor(DESK, campus.from("12:00", "13:00")));
+
+        campus.ticksUntil("12:00");
+        assertThat(ann().access().importedBlocks()).containsExactly(BlockCause.VALID_UNTIL);
+        changeAnn(UserChange.NONE.withBlocked(Optional.of(false)), "");
+        accepted(campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
+    }
+
+    @Test
+    void importedDatesLeaveABlockByStaffAlone() {
+        importAnnsDates("10:00", "12:00");
+        changeAnn(block(Optional.empty(), false), "Noise");
+
+        campus.ticksUntil("12:00");
+
+        assertThat(ann().isBlockedByStaff()).isTrue();
+        assertThat(campus.library.state.nextDeadline()).isEmpty();
+    }
+
+    @Test
+    void importedDatesDoNotBlockSomebodyWhoHasJoinedTheStaff() {
+        importAnnsDates("09:00", "12:00");
+        campus.ticksUntil("09:00");
+        changeAnn(UserChange.ofBasicFields(Optional.empty(), Optional.of(Role.STAFF), Optional.empty()), "");
+
+        campus.ticksUntil("12:00");
+
+        assertThat(ann().isBlocked()).isFalse();
+        assertThat(campus.library.state.nextDeadline()).isEmpty();
+    }
+
+    private void importAnnsDates(String blockedUntil, String validUntil) {
+        String id = campus.library.state.user(campus.ann.id()).orElseThrow().studentId();
+        var blocks = new TreeMap<>(Map.of(BlockCause.BLOCKED_UNTIL, true, BlockCause.VALID_UNTIL, false));
+        var dates = new ImportedDates(Optional.of(campus.at(validUntil)), Optional.of(campus.at(blockedUntil)));
+        var row = new LibraryCommand.UserRow(id, UserChange.NONE, "", blocks, dates);
+        campus.library.does(new LibraryCommand.ImportUsers(List.of(row), 0));
     }
 
     @Test

@@ -8,6 +8,10 @@ import dlsms.http.WebNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -33,8 +37,11 @@ class BlocksAndCardsOverHttpTest {
     }
 
     private JsonObject imports(String table) {
-        String file = Base64.getEncoder().encodeToString(table.getBytes(StandardCharsets.UTF_8));
-        return staff.ok("POST /v1/users:import", "{'file':'" + file + "'}");
+        return staff.ok("POST /v1/users:import", "{'file':'" + encode(table) + "'}");
+    }
+
+    private static String encode(String table) {
+        return Base64.getEncoder().encodeToString(table.getBytes(StandardCharsets.UTF_8));
     }
 
     private JsonObject user(String id) {
@@ -66,6 +73,32 @@ class BlocksAndCardsOverHttpTest {
         imports(table.formatted("2999-01-01", ""));
         imports("student_id,blocked\nC,no\n");
         assertThat(blocks("A", "B", "C", "D")).containsExactly(false, false, true, true);
+    }
+
+    @Test
+    void nobodyReservesBeyondTheirImportedExpiryDate() {
+        staff.ok("POST /v1/seats:import", "{'file':'" + encode("branch,area,label\nMain,Hall,H1\n") + "'}");
+        JsonCalls ana = JsonCalls.student(node, "A");
+        LocalDate lastDay =
+                LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC).plusDays(3);
+        String table = "student_id,name,valid_until\nA,A,%s\n";
+        imports(table.formatted(lastDay));
+
+        assertThat(ana.send("POST /v1/reservations", noonOf(lastDay.plusDays(1)))
+                        .body())
+                .contains("ACCOUNT_NOT_VALID_THEN");
+        ana.ok("POST /v1/reservations", noonOf(lastDay));
+        assertThat(user("A").get("valid_until_time").getAsString()).isEqualTo(lastDay.plusDays(1) + "T00:00:00Z");
+
+        assertThat(imports(table.formatted(lastDay.plusDays(1))).toString()).contains("new dates");
+        ana.ok("POST /v1/reservations", noonOf(lastDay.plusDays(1)));
+        imports("student_id,valid_until,blocked\nA,%s,no\n".formatted(lastDay));
+        ana.ok("POST /v1/reservations", noonOf(lastDay.plusDays(2)));
+    }
+
+    private static String noonOf(LocalDate day) {
+        Instant noon = day.atTime(12, 0).toInstant(ZoneOffset.UTC);
+        return "{'seat_id':1,'start_time':'%s','end_time':'%s'}".formatted(noon, noon.plus(Duration.ofHours(1)));
     }
 
     @Test
