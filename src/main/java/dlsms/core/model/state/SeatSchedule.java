@@ -11,7 +11,6 @@ import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -59,7 +58,7 @@ public final class SeatSchedule {
 
     /** Like {@link #isTaken}, but ignores turnovers. */
     public boolean isInUse(Slot slot) {
-        return unavailablePeriods.stream().anyMatch(slot::overlaps)
+        return !unavailablePeriods.isEmpty() && unavailablePeriods.stream().anyMatch(slot::overlaps)
                 || reservations
                         .findOverlapping(Micros.of(slot.start()), Micros.of(slot.end()))
                         .isPresent();
@@ -70,25 +69,26 @@ public final class SeatSchedule {
         if (!turnoverRule.isSet()) {
             return List.of();
         }
-        long reach = Micros.of(TURNOVER_REACH);
+        long reach = turnoverRule.reachMicros();
         // Micros.of clamps a period without a start or an end to the range of a long.
         long from = Math.max(Micros.of(period.start()), Long.MIN_VALUE + reach) - reach;
         long until = Math.min(Micros.of(period.end()), Long.MAX_VALUE - reach) + reach;
-        return Stream.concat(
-                        reservations.overlapping(from, until, Integer.MAX_VALUE, _ -> true).stream()
-                                .map(Turnover.Use::of),
-                        holds.stream())
-                .flatMap(turnoverRule::around)
-                .filter(each -> each.slot().overlaps(period))
-                .sorted(Comparator.comparing(Turnover::slot, Slot.ORDER))
-                .toList();
+        List<Turnover> turnovers = new ArrayList<>(); // no streams, because lists ask this for thousands of seats
+        for (Reservation each : reservations.overlapping(from, until, Integer.MAX_VALUE, _ -> true)) {
+            turnoverRule.addOverlapping(Turnover.Use.of(each), period, turnovers);
+        }
+        for (Turnover.Use hold : holds) {
+            turnoverRule.addOverlapping(hold, period, turnovers);
+        }
+        turnovers.sort(Turnover.ORDER);
+        return turnovers;
     }
 
     /** Returns the turnovers that keep the user out of a part of the period, ordered by start. */
     public List<Turnover> turnoversExcluding(UserId user, Slot period) {
-        return turnoversDuring(period).stream()
-                .filter(each -> each.excludes(user))
-                .toList();
+        List<Turnover> turnovers = new ArrayList<>(turnoversDuring(period));
+        turnovers.removeIf(each -> !each.excludes(user));
+        return turnovers;
     }
 
     /**
@@ -103,8 +103,16 @@ public final class SeatSchedule {
         }
         Slot remainder = period.from(now);
         List<Slot> taken = new ArrayList<>(unavailablePeriods);
-        holds.stream().filter(hold -> hold.user().equals(user)).forEach(hold -> taken.remove(hold.slot()));
-        reservationsDuring(remainder).stream().filter(isGivenUp.negate()).forEach(each -> taken.add(each.slot()));
+        for (Turnover.Use hold : holds) {
+            if (hold.user().equals(user)) {
+                taken.remove(hold.slot());
+            }
+        }
+        for (Reservation each : reservationsDuring(remainder)) {
+            if (!isGivenUp.test(each)) {
+                taken.add(each.slot());
+            }
+        }
         turnoversExcluding(user, remainder).forEach(each -> taken.add(each.slot()));
         return period.withoutAll(taken);
     }
@@ -188,10 +196,10 @@ public final class SeatSchedule {
         if (turnoverRule.isSet()) {
             stablePeriod =
                     stablePeriod.intersection(new Slot(moment.minus(TURNOVER_REACH), moment.plus(TURNOVER_REACH)));
-            periods = Stream.concat(
-                            periods.stream(),
-                            turnoversDuring(stablePeriod).stream().map(Turnover::slot))
-                    .toList();
+            periods = new ArrayList<>(unavailablePeriods);
+            for (Turnover each : turnoversDuring(stablePeriod)) {
+                periods.add(each.slot());
+            }
         }
         for (Slot slot : periods) {
             stablePeriod = slot.contains(moment)

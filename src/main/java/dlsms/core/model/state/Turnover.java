@@ -5,6 +5,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,8 @@ import java.util.Optional;
  * @param isAfter whether the turnover follows the use
  */
 public record Turnover(Use use, int minutes, boolean isAfter) {
+
+    static final Comparator<Turnover> ORDER = (one, other) -> Slot.ORDER.compare(one.slot(), other.slot());
 
     private static final long SECONDS_PER_MINUTE = 60;
 
