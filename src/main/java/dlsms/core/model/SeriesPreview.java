@@ -11,7 +11,15 @@ public sealed interface SeriesPreview {
     /** The request would be refused whatever its dates. */
     record Refused(Outcome.Rejected refusal) implements SeriesPreview {}
 
-    record Dates(List<Date> dates) implements SeriesPreview {}
+    /**
+     * The dates that have been tried so far.
+     *
+     * @param accepted the reservations that they would make
+     */
+    record Dates(List<Date> dates, List<Reservation> accepted, boolean isComplete) implements SeriesPreview {
+
+        public static final Dates NONE_YET = new Dates(List.of(), List.of(), false);
+    }
 
     /**
      * The seats that are requested for one period. They are reserved together or not at all.

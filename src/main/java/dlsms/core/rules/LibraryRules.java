@@ -297,13 +297,18 @@ public final class LibraryRules {
         return TimeQuotas.allAt(state, user, seat, now);
     }
 
-    /** Returns what would become of each date of a series, or a refusal that concerns the whole request. */
-    public SeriesPreview preview(LibraryState state, Actor actor, Instant now, LibraryCommand.ReserveSeveral command) {
+    /** Adds what would become of the next few dates of a series, or returns a refusal of the whole request. */
+    public SeriesPreview preview(
+            LibraryState state,
+            Actor actor,
+            Instant now,
+            LibraryCommand.ReserveSeveral command,
+            SeriesPreview.Dates earlier) {
         var context = new RuleContext(state, withRights(state, actor, now, command), now);
         return Eligibility.checkTermsAccepted(context, command)
                 .or(() -> ReservationRules.checkUser(context, command.user()))
                 .<SeriesPreview>map(SeriesPreview.Refused::new)
-                .orElseGet(() -> new SeriesPreview.Dates(new SeriesPreviews(reservationRules).of(context, command)));
+                .orElseGet(() -> new SeriesPreviews(reservationRules).withNextDates(context, command, earlier));
     }
 
     /** Returns what would become of each change of a list. */

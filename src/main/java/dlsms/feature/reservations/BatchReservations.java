@@ -14,7 +14,6 @@ import dlsms.core.model.command.LibraryCommand.SeatTime;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import dlsms.core.rules.LibraryRules;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.FailureException;
@@ -58,13 +57,21 @@ public final class BatchReservations {
             Call call, UserId user, List<SeatTime> requested, Repetition repetition, PartyRequest party) {
         Inputs.check(Inputs.checkMayQueryUser(call, user));
         validate(requested, repetition, party);
-        var rules = new LibraryRules(gateway.machine().policy());
-        SeriesPreview preview = gateway.readCostly(call, state -> {
-            var command = new ReserveSeveral(user, repeat(state, requested, repetition), party);
-            return rules.preview(state, call.actor(), gateway.now(), command);
-        });
+        Trials trials = Trials.of(gateway, call);
+        var command = new ReserveSeveral(user, trials.read(state -> repeat(state, requested, repetition)), party);
+        SeriesPreview.Dates tried = SeriesPreview.Dates.NONE_YET;
+        while (!tried.isComplete()) {
+            tried = withNextDates(trials, command, tried);
+        }
+        return tried.dates();
+    }
+
+    private static SeriesPreview.Dates withNextDates(
+            Trials trials, ReserveSeveral command, SeriesPreview.Dates earlier) {
+        SeriesPreview preview =
+                trials.read(state -> trials.rules().preview(state, trials.actor(), trials.now(), command, earlier));
         return switch (preview) {
-            case SeriesPreview.Dates(List<SeriesPreview.Date> dates) -> dates;
+            case SeriesPreview.Dates dates -> dates;
             case SeriesPreview.Refused(Outcome.Rejected refusal) -> throw new FailureException(refusal);
         };
     }

@@ -58,6 +58,16 @@ class SeriesPreviewTest extends SingleNodeTestBase {
     }
 
     @Test
+    void lastDatesOfALongSeriesCountTheFirst() {
+        setRules("'open_reservations_max':18");
+
+        List<String> reasons = reasons(preview(ann, "{'weeks':21," + items(addSeat("'label':'D1'"), 1) + "}"));
+
+        assertThat(reasons.subList(0, 18)).containsOnly("");
+        assertThat(reasons.subList(18, reasons.size())).hasSize(3).containsOnly("TOO_MANY_OPEN");
+    }
+
+    @Test
     void seatsOfARefusedDateUseNoneOfTheLimit() {
         int desk = addSeat("'label':'D1'");
         setRules("'open_reservations_max':2");

@@ -11,7 +11,9 @@ import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -23,22 +25,27 @@ import java.util.stream.Stream;
  */
 public final class SeriesPreviews {
 
+    /** A step ends with the date that reaches this number, so that it holds the main loop only briefly. */
+    private static final int RESERVATIONS_PER_STEP = 8;
+
     private final ReservationRules reservationRules;
 
     public SeriesPreviews(ReservationRules reservationRules) {
         this.reservationRules = reservationRules;
     }
 
-    public List<SeriesPreview.Date> of(RuleContext context, LibraryCommand.ReserveSeveral command) {
+    public SeriesPreview.Dates withNextDates(
+            RuleContext context, LibraryCommand.ReserveSeveral command, SeriesPreview.Dates earlier) {
         Function<Slot, SeatRequest> requestFor =
                 slot -> new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party());
-        List<Reservation> accepted = new ArrayList<>();
-        List<SeriesPreview.Date> dates = new ArrayList<>();
-        for (Slot period :
-                command.items().stream().map(SeatTime::slot).distinct().toList()) {
-            List<SeatTime> items = command.items().stream()
-                    .filter(item -> item.slot().equals(period))
-                    .toList();
+        List<Reservation> accepted = new ArrayList<>(earlier.accepted());
+        List<SeriesPreview.Date> dates = new ArrayList<>(earlier.dates());
+        List<List<SeatTime>> itemsByDate = groupByPeriod(command.items());
+        int triedCount = 0;
+        while (triedCount < RESERVATIONS_PER_STEP && dates.size() < itemsByDate.size()) {
+            List<SeatTime> items = itemsByDate.get(dates.size());
+            Slot period = items.getFirst().slot();
+            triedCount += items.size();
             int countBefore = accepted.size();
             Optional<Outcome.Rejected> refusal = addAll(context, items, requestFor, accepted);
             List<Refusal> overridden = IntStream.range(countBefore, accepted.size())
@@ -48,7 +55,15 @@ public final class SeriesPreviews {
                     .toList();
             dates.add(new SeriesPreview.Date(period, refusal, overridden, hoursThatDoNotFit(context, items)));
         }
-        return dates;
+        return new SeriesPreview.Dates(List.copyOf(dates), List.copyOf(accepted), dates.size() == itemsByDate.size());
+    }
+
+    private static List<List<SeatTime>> groupByPeriod(List<SeatTime> items) {
+        Map<Slot, List<SeatTime>> groups = new LinkedHashMap<>();
+        for (SeatTime item : items) {
+            groups.computeIfAbsent(item.slot(), _ -> new ArrayList<>()).add(item);
+        }
+        return List.copyOf(groups.values());
     }
 
     /** Adds either all the items to {@code accepted}, or none. */
