@@ -3,6 +3,7 @@ package dlsms.service;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Keeps the items that come first in an order, out of any number that are added. Not thread-safe. */
 public final class FirstItems<T> {
@@ -25,6 +26,11 @@ public final class FirstItems<T> {
                 sortAndTrim();
             }
         }
+    }
+
+    /** Returns an item after which none is kept any more, once enough have been added. */
+    public Optional<T> cutoff() {
+        return isFull ? Optional.of(items.get(max - 1)) : Optional.empty();
     }
 
     /** Returns the first items, in order. */

@@ -4,6 +4,7 @@ import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
@@ -16,7 +17,6 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -37,12 +37,12 @@ public record ReservationSnapshot(LibraryMachine machine, Timetable timetable, i
     }
 
     /** Passes each reservation of these seats that overlaps the period to the consumer once, in no particular order. */
-    public void search(Predicate<Seat> isWanted, Slot period, Consumer<ReservationSummary> consumer) {
+    public void search(Predicate<Seat> isWanted, Slot period, SummaryConsumer consumer) {
         search(isWanted, period, Integer.MAX_VALUE, consumer);
     }
 
     /** @param pastMax roughly how many of the newest past reservations to search; 0 for none */
-    public void search(Predicate<Seat> isWanted, Slot period, int pastMax, Consumer<ReservationSummary> consumer) {
+    public void search(Predicate<Seat> isWanted, Slot period, int pastMax, SummaryConsumer consumer) {
         search(isWanted, period, period.start(), pastMax, consumer);
     }
 
@@ -50,32 +50,46 @@ public record ReservationSnapshot(LibraryMachine machine, Timetable timetable, i
      * Searches all seats and times, but stops in the history where reservations were made too early to last until
      * {@code moment}. So it also finds many that ended before.
      */
-    public void searchBackTo(Instant moment, Consumer<ReservationSummary> consumer) {
+    public void searchBackTo(Instant moment, SummaryConsumer consumer) {
         search(_ -> true, ALWAYS, moment, Integer.MAX_VALUE, consumer);
     }
 
-    private void search(
-            Predicate<Seat> isWanted, Slot period, Instant backTo, int pastMax, Consumer<ReservationSummary> consumer) {
-        // A reservation that ends during the search is also in the history. The version in the snapshot counts.
-        var liveIds = new BitSet();
+    private void search(Predicate<Seat> isWanted, Slot period, Instant backTo, int pastMax, SummaryConsumer consumer) {
+        var once = new EachOnce(consumer);
         Set<SeatId> seats = new HashSet<>();
         for (SeatSchedule schedule : timetable.seats()) {
             if (isWanted.test(schedule.seat())) {
                 seats.add(schedule.seat().id());
-                schedule.summarize(period, live -> {
-                    liveIds.set(live.id());
-                    consumer.accept(live);
-                });
+                schedule.summarize(period, once);
             }
         }
         if (pastMax > 0) {
             var query = new HistoryQuery(
                     seats, period, PastReservations.earliestCreation(machine, backTo), lastId, pastMax);
-            machine.history().summarize(query, past -> {
-                if (!liveIds.get(past.id())) {
-                    consumer.accept(past);
-                }
-            });
+            machine.history().summarize(query, once);
+        }
+    }
+
+    /** A reservation that ends during the search is also in the history. The version in the snapshot counts. */
+    private record EachOnce(SummaryConsumer next, BitSet seenIds) implements SummaryConsumer {
+
+        EachOnce(SummaryConsumer next) {
+            this(next, new BitSet());
+        }
+
+        @Override
+        public boolean inspect(
+                int id, int user, int series, Reservation.Status status, boolean isContinued, long start, long end) {
+            if (seenIds.get(id)) {
+                return false;
+            }
+            seenIds.set(id);
+            return next.inspect(id, user, series, status, isContinued, start, end);
+        }
+
+        @Override
+        public void accept(ReservationSummary summary) {
+            next.accept(summary);
         }
     }
 

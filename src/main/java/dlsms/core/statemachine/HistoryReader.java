@@ -5,7 +5,7 @@ import dlsms.core.model.DayTotals;
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.NameRetention;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.ReservationSummary;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.value.UserId;
 import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.StoredHistory;
@@ -69,7 +69,7 @@ public final class HistoryReader {
     }
 
     /** See {@link StoredHistory#summarize}. */
-    public boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer) {
+    public boolean summarize(HistoryQuery query, SummaryConsumer consumer) {
         return storedHistory().summarize(query, consumer);
     }
 

@@ -1,10 +1,11 @@
 package dlsms.core.storage;
 
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.ReservationId;
-import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,16 +83,32 @@ final class HistoryBlock {
         deleted.set(id.value() - firstId);
     }
 
-    /** Returns the reservations at the seats with these numbers that overlap the period, ordered by id. */
-    synchronized List<ReservationSummary> find(BitSet seatNumbers, Slot period) {
-        long from = Micros.of(period.start());
-        long until = Micros.of(period.end());
+    /**
+     * Returns the reservations that match the query and pass the consumer's inspection, ordered by id.
+     *
+     * @param seatNumbers the query's seats
+     */
+    synchronized List<ReservationSummary> find(HistoryQuery query, BitSet seatNumbers, SummaryConsumer consumer) {
+        long from = Micros.of(query.period().start());
+        long until = Micros.of(query.period().end());
         if (earliestStartMicros >= until || latestEndMicros <= from) {
             return List.of();
         }
         var found = new ArrayList<ReservationSummary>();
-        for (int at = 0; at < IDS; at++) {
-            if (startMicros[at] < until && from < endMicros[at] && present.get(at) && seatNumbers.get(seats[at])) {
+        int last = Math.min(IDS - 1, query.newestId() - firstId);
+        for (int at = 0; at <= last; at++) {
+            if (startMicros[at] < until
+                    && from < endMicros[at]
+                    && present.get(at)
+                    && seatNumbers.get(seats[at])
+                    && consumer.inspect(
+                            firstId + at,
+                            users[at],
+                            series[at],
+                            STATUSES[statuses[at]],
+                            continued.get(at),
+                            startMicros[at],
+                            endMicros[at])) {
                 found.add(new ReservationSummary(
                         firstId + at,
                         users[at],

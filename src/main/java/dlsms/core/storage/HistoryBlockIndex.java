@@ -2,7 +2,7 @@ package dlsms.core.storage;
 
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.ReservationSummary;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
 import java.util.ArrayDeque;
@@ -70,17 +70,13 @@ final class HistoryBlockIndex {
     }
 
     /** See {@link StoredHistory#search}. The order is by id, which is roughly by time, and so cheap to sort. */
-    boolean search(Reader reader, HistoryQuery query, Consumer<ReservationSummary> consumer) {
+    boolean search(Reader reader, HistoryQuery query, SummaryConsumer consumer) {
         Deque<HistoryBlock> searched = new ArrayDeque<>();
         boolean isComplete = collectBlocks(reader, query, searched);
         var seats = new BitSet();
         query.seats().forEach(seat -> seats.set(seat.value()));
         for (HistoryBlock block : searched) {
-            for (ReservationSummary summary : block.find(seats, query.period())) {
-                if (summary.id() <= query.newestId()) {
-                    consumer.accept(summary);
-                }
-            }
+            block.find(query, seats, consumer).forEach(consumer::accept);
         }
         return isComplete;
     }

@@ -17,9 +17,9 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Picture;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Micros;
@@ -282,7 +282,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     }
 
     @Override
-    public boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer) {
+    public boolean summarize(HistoryQuery query, SummaryConsumer consumer) {
         return database.readOrReportCorruption(() -> blockIndex.search(pastRecords::forEachBetween, query, consumer));
     }
 

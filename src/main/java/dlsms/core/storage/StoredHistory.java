@@ -3,7 +3,7 @@ package dlsms.core.storage;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.ReservationSummary;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
@@ -25,7 +25,7 @@ public interface StoredHistory {
     boolean search(HistoryQuery query, Consumer<Reservation> consumer);
 
     /** Like {@link #search}, but much faster, because it reads the disk only the first time. */
-    boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer);
+    boolean summarize(HistoryQuery query, SummaryConsumer consumer);
 
     /** Returns the newest {@code max} past reservations with this guest. Like {@link #summarize}, it uses the index. */
     List<Reservation> invitationsOf(UserId guest, int newestId, int max);

@@ -2,6 +2,7 @@ package dlsms.feature.reservations;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Micros;
@@ -37,7 +38,11 @@ public final class BranchReservations {
 
         @Override
         public int compareTo(Position other) {
-            return rank == other.rank ? Integer.compare(number, other.number) : Long.compare(rank, other.rank);
+            return compareTo(other.rank, other.number);
+        }
+
+        int compareTo(long otherRank, int otherNumber) {
+            return rank == otherRank ? Integer.compare(number, otherNumber) : Long.compare(rank, otherRank);
         }
     }
 
@@ -59,7 +64,7 @@ public final class BranchReservations {
         var page = new PageCollector<ReservationSummary>(
                 each -> new Position(isByStart ? each.startMicros() : 0, each.id()), after, size);
         List<Reservation> found = Blocking.compute(() -> {
-            search.forEach(page::add);
+            search.forEach(new PageFiller(page, isByStart));
             return page.entries().stream()
                     .flatMap(each -> search.read(each).stream())
                     .toList();
@@ -73,8 +78,12 @@ public final class BranchReservations {
         var page = new PageCollector<Sums>(each -> new Position(-each.count, each.user), after, size);
         List<Sums> found = Blocking.compute(() -> {
             var sums = new SumsByUser();
-            search.forEach(sums::add);
-            Arrays.stream(sums.byNumber).skip(1).filter(Objects::nonNull).forEach(page::add);
+            search.forEach(sums);
+            Arrays.stream(sums.byNumber)
+                    .skip(1)
+                    .filter(Objects::nonNull)
+                    .filter(each -> page.count(-each.count, each.user))
+                    .forEach(page::add);
             return page.entries();
         });
         return page.toListing(readForEach(call, found, (state, sums) -> sums.toTotal(state)));
@@ -98,6 +107,7 @@ public final class BranchReservations {
         private final Position after;
         private final int size;
         private final FirstItems<T> first; // one more than the page holds, which shows whether another follows
+        private Position cutoff = new Position(Long.MAX_VALUE, Integer.MAX_VALUE);
         private int totalCount;
 
         PageCollector(Function<T, Position> positionOf, Position after, int size) {
@@ -108,11 +118,15 @@ public final class BranchReservations {
                     (one, other) -> positionOf.apply(one).compareTo(positionOf.apply(other)), size + 1);
         }
 
-        void add(T entry) {
+        /** Counts an entry, and returns whether to {@link #add} it, because it may belong on the page. */
+        boolean count(long rank, int number) {
             totalCount++;
-            if (positionOf.apply(entry).compareTo(after) > 0) {
-                first.add(entry);
-            }
+            return cutoff.compareTo(rank, number) > 0 && after.compareTo(rank, number) < 0;
+        }
+
+        void add(T entry) {
+            first.add(entry);
+            cutoff = first.cutoff().map(positionOf).orElse(cutoff);
         }
 
         List<T> entries() {
@@ -127,21 +141,40 @@ public final class BranchReservations {
         }
     }
 
-    private static final class SumsByUser {
+    private record PageFiller(PageCollector<ReservationSummary> page, boolean isByStart) implements SummaryConsumer {
+
+        @Override
+        public boolean inspect(
+                int id, int user, int series, Reservation.Status status, boolean isContinued, long start, long end) {
+            return page.count(isByStart ? start : 0, id);
+        }
+
+        @Override
+        public void accept(ReservationSummary summary) {
+            page.add(summary);
+        }
+    }
+
+    private static final class SumsByUser implements SummaryConsumer {
 
         /** Null for a user without reservations. The first element is {@link Reservation#ANONYMOUS_USER}. */
         Sums[] byNumber = {};
 
-        void add(ReservationSummary reservation) {
-            int user = reservation.user();
+        @Override
+        public boolean inspect(
+                int id, int user, int series, Reservation.Status status, boolean isContinued, long start, long end) {
             if (user >= byNumber.length) {
                 byNumber = Arrays.copyOf(byNumber, 2 * user + 1);
             }
             if (byNumber[user] == null) {
                 byNumber[user] = new Sums(user);
             }
-            byNumber[user].add(reservation);
+            byNumber[user].add(status, end - start);
+            return false;
         }
+
+        @Override
+        public void accept(ReservationSummary summary) {}
     }
 
     private static final class Sums {
@@ -156,12 +189,12 @@ public final class BranchReservations {
             this.user = user;
         }
 
-        void add(ReservationSummary reservation) {
+        void add(Reservation.Status status, long lengthMicros) {
             count++;
-            switch (reservation.status()) {
+            switch (status) {
                 case CANCELLED -> cancelledCount++;
                 case NO_SHOW -> noShowCount++;
-                case CONFIRMED, CHECKED_IN, COMPLETED -> micros += reservation.endMicros() - reservation.startMicros();
+                case CONFIRMED, CHECKED_IN, COMPLETED -> micros += lengthMicros;
             }
         }
 

@@ -2,6 +2,7 @@ package dlsms.feature.reservations;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -26,11 +27,34 @@ public record ReservationFilter(
         Optional<ReservationId> series,
         boolean omitsContinued) {
 
-    /** Tests what doesn't depend on the seat or the period. */
-    boolean matches(ReservationSummary reservation) {
-        return (user.isEmpty() || user.get().value() == reservation.user())
-                && (series.isEmpty() || series.get().value() == reservation.series())
-                && (statuses.isEmpty() || statuses.contains(reservation.status()))
-                && !(omitsContinued && reservation.isContinued());
+    /** Returns a consumer that passes on what matches. It doesn't test the seat or the period. */
+    SummaryConsumer restrict(SummaryConsumer next) {
+        int wantedUser = user.map(UserId::value).orElse(-1);
+        int wantedSeries = series.map(ReservationId::value).orElse(-1);
+        int statusBits = statuses.isEmpty()
+                ? -1
+                : statuses.stream().mapToInt(each -> 1 << each.ordinal()).sum();
+        return new SummaryConsumer() {
+            @Override
+            public boolean inspect(
+                    int id,
+                    int user,
+                    int series,
+                    Reservation.Status status,
+                    boolean isContinued,
+                    long start,
+                    long end) {
+                return (wantedUser == -1 || wantedUser == user)
+                        && (wantedSeries == -1 || wantedSeries == series)
+                        && (statusBits & 1 << status.ordinal()) != 0
+                        && !(omitsContinued && isContinued)
+                        && next.inspect(id, user, series, status, isContinued, start, end);
+            }
+
+            @Override
+            public void accept(ReservationSummary summary) {
+                next.accept(summary);
+            }
+        };
     }
 }

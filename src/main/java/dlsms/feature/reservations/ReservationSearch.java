@@ -5,6 +5,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.service.Call;
@@ -13,7 +14,6 @@ import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.ReservationSnapshot;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -50,16 +50,12 @@ final class ReservationSearch {
     }
 
     /** Passes each match to the consumer once, in no particular order. */
-    void forEach(Consumer<ReservationSummary> consumer) {
+    void forEach(SummaryConsumer consumer) {
         snapshot.search(
                 isInPlace.and(seat -> filter.seat().map(seat.id()::equals).orElse(true)),
                 filter.period(),
                 filter.includesPast() ? Integer.MAX_VALUE : 0,
-                found -> {
-                    if (filter.matches(found)) {
-                        consumer.accept(found);
-                    }
-                });
+                filter.restrict(consumer));
     }
 
     /** Returns the reservation of a match, or empty if it has been deleted since. */

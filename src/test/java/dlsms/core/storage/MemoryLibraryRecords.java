@@ -15,6 +15,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
@@ -211,8 +212,20 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     }
 
     @Override
-    public boolean summarize(HistoryQuery query, Consumer<ReservationSummary> consumer) {
-        return search(query, each -> consumer.accept(ReservationSummary.of(each)));
+    public boolean summarize(HistoryQuery query, SummaryConsumer consumer) {
+        return search(query, each -> {
+            var found = ReservationSummary.of(each);
+            if (consumer.inspect(
+                    found.id(),
+                    found.user(),
+                    found.series(),
+                    found.status(),
+                    found.isContinued(),
+                    found.startMicros(),
+                    found.endMicros())) {
+                consumer.accept(found);
+            }
+        });
     }
 
     @Override

@@ -2,7 +2,7 @@ package dlsms.core.model.state;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationSummary;
-import java.util.function.Consumer;
+import dlsms.core.model.SummaryConsumer;
 
 /**
  * The summaries of some reservations of one seat, at 33 bytes each. A search reads these arrays faster than the
@@ -45,19 +45,28 @@ final class PackedSummaries {
         return (long) high << Integer.SIZE | Integer.toUnsignedLong(low);
     }
 
-    void forEachOverlapping(long start, long end, Consumer<ReservationSummary> consumer) {
+    void forEachOverlapping(long start, long end, SummaryConsumer consumer) {
         for (int index = 0; index < flags.length; index++) {
             int at = index * LONGS;
-            if (values[at] < end && start < values[at + 1]) {
+            if (values[at] >= end || values[at + 1] <= start) {
+                continue;
+            }
+            int id = (int) (values[at + 2] >> Integer.SIZE);
+            int user = (int) values[at + 2];
+            int series = (int) (values[at + 3] >> Integer.SIZE);
+            Reservation.Status status = STATUSES[flags[index] & STATUS_MASK];
+            boolean isContinued = (flags[index] & CONTINUED) != 0;
+            if (consumer.inspect(id, user, series, status, isContinued, values[at], values[at + 1])) {
+                boolean hasGuests = (flags[index] & HAS_GUESTS) != 0;
                 consumer.accept(new ReservationSummary(
-                        (int) (values[at + 2] >> Integer.SIZE),
-                        (int) values[at + 2],
+                        id,
+                        user,
                         seat,
-                        (int) (values[at + 3] >> Integer.SIZE),
+                        series,
                         (int) values[at + 3],
-                        STATUSES[flags[index] & STATUS_MASK],
-                        (flags[index] & CONTINUED) != 0,
-                        (flags[index] & HAS_GUESTS) != 0,
+                        status,
+                        isContinued,
+                        hasGuests,
                         values[at],
                         values[at + 1]));
             }

@@ -1,14 +1,13 @@
 package dlsms.core.model.state;
 
 import dlsms.core.model.Reservation;
-import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.SeatOccupancy;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.value.Micros;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -195,7 +194,7 @@ final class SeatReservations {
     }
 
     /** Passes the summaries of the reservations that overlap the interval to the consumer, ordered by start. */
-    void summarize(long start, long end, Consumer<ReservationSummary> consumer) {
+    void summarize(long start, long end, SummaryConsumer consumer) {
         for (int run = runIndexOf(start); run < runs.length && runStartMicros[run] < end; run++) {
             runs[run].summaries().forEachOverlapping(start, end, consumer);
         }

@@ -2,9 +2,9 @@ package dlsms.core.model.state;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.ReservationSummary;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatOccupancy;
+import dlsms.core.model.SummaryConsumer;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -157,7 +156,7 @@ public final class SeatSchedule {
     }
 
     /** Passes the summaries of the reservations that overlap the period to the consumer, ordered by start. */
-    public void summarize(Slot period, Consumer<ReservationSummary> consumer) {
+    public void summarize(Slot period, SummaryConsumer consumer) {
         reservations.summarize(Micros.of(period.start()), Micros.of(period.end()), consumer);
     }
 
