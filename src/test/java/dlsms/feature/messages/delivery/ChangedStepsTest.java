@@ -7,6 +7,7 @@ import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.PersonalNotice.Kind;
@@ -21,6 +22,7 @@ import dlsms.feature.messages.SampleMessages;
 import dlsms.feature.messages.mail.CalendarUpdate;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -221,6 +223,22 @@ class ChangedStepsTest {
         assertThat(mailbox.text(ann, Kind.RESERVED)).contains("Check in by 11:15");
         assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 10:15");
         assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
+    }
+
+    @Test
+    void deadlineThatASpecialDayBringsForwardIsTold() {
+        opensAt(11);
+        campus.library.does(new LibraryCommand.Reserve(ann.id(), DESK, campus.from("2026-03-16 10:00", "14:00")));
+
+        var longer = new SpecialDay(List.of(OpenSpan.of(9 * 60, 22 * 60)), "");
+        campus.library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL,
+                Optional.empty(),
+                new TreeMap<>(Map.of(LocalDate.parse("2026-03-16"), longer)),
+                new TreeSet<>(),
+                true));
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("10:15");
     }
 
     private void opensAt(int hour) {
