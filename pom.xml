@@ -49,10 +49,10 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <bcrypt.version>0.10.2</bcrypt.version>
-    <java-otp.version>0.4.0</java-otp.version>
+    <java-otp.version>1.0.0</java-otp.version>
     <zxcvbn.version>1.9.0</zxcvbn.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>11.0</nimbus-jose-jwt.version>
     <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
 
