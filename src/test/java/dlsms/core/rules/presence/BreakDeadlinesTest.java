@@ -6,11 +6,13 @@ import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.NextStep;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Proof;
 import dlsms.core.rules.Campus;
+import dlsms.core.rules.LibraryRules;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -125,6 +127,10 @@ class BreakDeadlinesTest {
         campus.library.checkIn(accepted(campus.ann.reserves(DESK, campus.from("08:00", "12:00"))));
         accepted(campus.ben.does(new PresenceCommand.ReportEmpty(DESK, Optional.of(Proof.CODE))));
         campus.sets("{first_day: '2026-03-02', last_day: '2026-03-02', no_check_in: true}");
+        // Staff can still take the exception back.
+        NextStep step = LibraryRules.nextStep(
+                campus.library.state, campus.open(campus.ann).getFirst());
+        assertThat(step.otherwise()).isEqualTo(NextStep.Consequence.RELEASED_AND_NO_SHOW);
 
         campus.ticksUntil("08:15");
 
