@@ -152,7 +152,7 @@ class FullDaysProperties {
 
         boolean isSuitable(Seat seat, Slot stay) {
             var context = new RuleContext(random.state(), Library.student(ANN.value()), random.now()).forSlot(stay);
-            return Eligibility.listRefusals(context, seat, new SeatRequest(BookingPath.RESERVE, ANN, stay))
+            return Eligibility.listRefusals(context, seat, new SeatRequest(BookingPath.RESERVE, ANN, stay)).stream()
                     .noneMatch(each -> UNSUITABLE.contains(each.refusal())
                             || TOO_LATE.contains(each.refusal()) && stay.start().isAfter(random.now()));
         }

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Decides a list of changes to reservations. Each change follows the rule of its single command, on a
@@ -151,8 +150,8 @@ public final class ChangeListRules {
                 before,
                 after,
                 requestFor(before, after)
-                        .flatMap(request -> Overrides.of(context, seat, request))
-                        .toList(),
+                        .map(request -> Overrides.of(context, seat, request))
+                        .orElse(List.of()),
                 Overrides.hoursThatDoNotFit(calendar, rest),
                 closesAt.isAfter(rest.start()) && closesAt.isBefore(rest.end())
                         ? Optional.of(closesAt)
@@ -160,14 +159,14 @@ public final class ChangeListRules {
     }
 
     /** Returns the request for what a change gives the user. Shortening and checking in give nothing. */
-    private static Stream<SeatRequest> requestFor(Reservation before, Reservation after) {
+    private static Optional<SeatRequest> requestFor(Reservation before, Reservation after) {
         if (!after.seat().equals(before.seat())
                 || !after.slot().start().equals(before.slot().start())) {
-            return Stream.of(SeatRequest.replacing(BookingPath.MOVE, before, after.slot()));
+            return Optional.of(SeatRequest.replacing(BookingPath.MOVE, before, after.slot()));
         }
         return after.slot().end().isAfter(before.slot().end())
-                ? Stream.of(
+                ? Optional.of(
                         ReservationChangeRules.extension(before, after.slot().end()))
-                : Stream.empty();
+                : Optional.empty();
     }
 }

@@ -12,8 +12,8 @@ import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.Eligibility;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds what staff override with a request, so that a preview can warn them. */
 final class Overrides {
@@ -21,9 +21,9 @@ final class Overrides {
     private Overrides() {}
 
     /** Returns why a student could not have made a request that the actor can make. */
-    static Stream<Outcome.Rejected> of(RuleContext context, Seat seat, SeatRequest request) {
+    static List<Outcome.Rejected> of(RuleContext context, Seat seat, SeatRequest request) {
         if (!context.actor().isStaff()) {
-            return Stream.empty();
+            return List.of();
         }
         var asStudent = new RuleContext(context.state(), new Actor(request.user(), Role.STUDENT, ""), context.now());
         return Eligibility.listRefusals(asStudent, seat, request);

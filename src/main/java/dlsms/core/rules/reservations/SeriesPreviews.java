@@ -88,7 +88,7 @@ public final class SeriesPreviews {
             RuleContext context, List<Reservation> made, Function<Slot, SeatRequest> requestFor) {
         Reservation last = made.getLast();
         SeatRequest request = requestFor.apply(last.slot()).withUncommitted(made.subList(0, made.size() - 1));
-        return Overrides.of(context, context.seatOf(last), request).map(Outcome.Rejected::refusal);
+        return Overrides.of(context, context.seatOf(last), request).stream().map(Outcome.Rejected::refusal);
     }
 
     private static Optional<SeriesPreview.DayHours> hoursThatDoNotFit(RuleContext context, List<SeatTime> items) {
