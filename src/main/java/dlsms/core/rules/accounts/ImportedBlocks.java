@@ -58,7 +58,7 @@ public final class ImportedBlocks {
     /** Sets and lifts the blocks whose imported dates have come. */
     public static List<LibraryEvent> applyDueDates(RuleContext context, ChangedUsers changedUsers, int max) {
         List<LibraryEvent> events = new ArrayList<>();
-        for (UserId id : context.state().importedDates().due(context.now(), max)) {
+        for (UserId id : context.state().accounts().importedDates().due(context.now(), max)) {
             User before = changedUsers.find(context.state(), id).orElseThrow();
             User after = apply(context, before, rowOfDueDates(context, before));
             changedUsers.put(after);

@@ -7,25 +7,27 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 
-/** The accounts that have an imported date, ordered by the next one. Not thread-safe. */
-public final class ImportedDateIndex {
+/** The accounts that have a certain kind of deadline, ordered by it. Not thread-safe. */
+public final class UserDeadlines {
 
+    private final Function<User, Optional<Instant>> deadlineOf;
     private final TreeSet<Entry> entries =
             new TreeSet<>(Comparator.comparing(Entry::time).thenComparing(Entry::user));
 
-    private record Entry(Instant time, UserId user) {
+    private record Entry(Instant time, UserId user) {}
 
-        static Optional<Entry> of(User user) {
-            return user.details().access().importedDates().next().map(time -> new Entry(time, user.id()));
-        }
+    UserDeadlines(Function<User, Optional<Instant>> deadlineOf) {
+        this.deadlineOf = deadlineOf;
     }
 
-    ImportedDateIndex() {}
+    void add(User user) {
+        deadlineOf.apply(user).ifPresent(time -> entries.add(new Entry(time, user.id())));
+    }
 
-    void replace(Optional<User> before, Optional<User> after) {
-        before.flatMap(Entry::of).ifPresent(entries::remove);
-        after.flatMap(Entry::of).ifPresent(entries::add);
+    void remove(User user) {
+        deadlineOf.apply(user).ifPresent(time -> entries.remove(new Entry(time, user.id())));
     }
 
     Optional<Instant> next() {
@@ -34,7 +36,7 @@ public final class ImportedDateIndex {
                 : Optional.of(entries.first().time());
     }
 
-    /** Returns at most {@code max} users for whom a date has come, earliest first. */
+    /** Returns at most {@code max} users whose deadline has come, earliest first. */
     public List<UserId> due(Instant now, int max) {
         return entries.stream()
                 .takeWhile(entry -> !entry.time().isAfter(now))
