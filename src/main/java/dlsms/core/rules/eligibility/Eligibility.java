@@ -125,12 +125,10 @@ public final class Eligibility {
             case APPROVAL -> PartyChecks.checkExtension(attempt);
             case DRAW_OVER -> DrawChecks.checkNotInProgress(attempt);
             case FREE_SEAT -> AvailabilityChecks.checkSeat(attempt);
-            case STANDING ->
-                UserRules.checkMayReserve(attempt.context(), attempt.user(), attempt.seat())
-                        .or(() -> ImportedBlocks.checkValidAt(
-                                attempt.context(),
-                                attempt.user(),
-                                attempt.slot().start()));
+            case STANDING -> UserRules.checkMayReserve(attempt.context(), attempt.user(), attempt.seat());
+            case VALID_ACCOUNT ->
+                ImportedBlocks.checkValidAt(
+                        attempt.context(), attempt.user(), attempt.slot().start());
             case GROUP -> attempt.checkEachDay(day -> BookingRuleChecks.checkGroup(day.rules()));
             case NOTICE -> DeadlineRules.checkLeadTime(attempt);
             case SLOTS -> attempt.checkAsRequested(SlotRules::check);

@@ -159,6 +159,17 @@ class BlockTermsTest {
         assertThat(campus.library.state.nextDeadline()).isEmpty();
     }
 
+    @Test
+    void guestCannotConfirmAMeetingAfterTheirAccountExpires() {
+        importAnnsDates("09:00", "12:00");
+        campus.ticksUntil("09:00");
+        var early = accepted(campus.ben.reserves(Campus.ROOM, campus.from("10:00", "11:00"), campus.ann));
+        var late = accepted(campus.ben.reserves(Campus.ROOM, campus.from("14:00", "15:00"), campus.ann));
+
+        accepted(campus.ann.confirms(early));
+        refused(Refusal.ACCOUNT_NOT_VALID_THEN, campus.ann.confirms(late));
+    }
+
     private void importAnnsDates(String blockedUntil, String validUntil) {
         String id = campus.library.state.user(campus.ann.id()).orElseThrow().studentId();
         var blocks = new TreeMap<>(Map.of(BlockCause.BLOCKED_UNTIL, true, BlockCause.VALID_UNTIL, false));
