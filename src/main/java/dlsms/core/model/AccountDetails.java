@@ -90,9 +90,18 @@ public record AccountDetails(
         return has(AccountFlag.BLOCKED);
     }
 
-    /** Returns when the user can reserve again. Empty if the block has no end, or if an import's block outlasts it. */
+    /** Returns when the user can reserve again. Empty if any block has no end, or if the account expires first. */
     public Optional<Instant> blockEnd() {
-        return access.importedBlocks().isEmpty() ? access.block().until() : Optional.empty();
+        ImportedDates dates = access.importedDates();
+        Optional<Instant> end = access.block().until();
+        if (access.importedBlocks().equals(List.of(BlockCause.BLOCKED_UNTIL))) {
+            end = dates.blockedUntil()
+                    .map(imported ->
+                            access.block().until().filter(imported::isBefore).orElse(imported));
+        } else if (!access.importedBlocks().isEmpty()) {
+            return Optional.empty();
+        }
+        return end.filter(time -> time.isBefore(dates.validUntil().orElse(Instant.MAX)));
     }
 
     /** Returns whether the account has a block that no import can lift. */

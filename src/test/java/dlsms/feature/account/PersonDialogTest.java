@@ -10,10 +10,12 @@ import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Base64;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,34 @@ class PersonDialogTest {
         Awaitility.await()
                 .until(() ->
                         !JsonCalls.staff(node).get("/v1/users/1").get("blocked").getAsBoolean());
+    }
+
+    @Test
+    void deskAndStudentSeeTheImportedDates() {
+        int year =
+                LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC).getYear();
+        importAlicesDates((year + 2) + "-12-31", (year + 1) + "-06-15");
+
+        openAlice();
+        browser.await("dialog .block-notice", "The block ends on");
+        assertThat(browser.texts("dialog .block-notice").getFirst()).contains("15", "Jun", "" + (year + 1));
+        assertThat(browser.texts("dialog .expiry").getFirst()).contains("31", "Dec", "" + (year + 2));
+
+        node.setSessionCookie(browser, 1, Role.STUDENT);
+        browser.open(node.uri("/#me"));
+        browser.await(".me .alert", "You can reserve seats again from");
+        browser.await(".me .expiry", "" + (year + 2));
+
+        importAlicesDates((year - 1) + "-01-31", (year + 1) + "-06-15");
+        browser.open(node.uri("/?again#me"));
+        browser.await(".me .alert", "Your library account has expired.");
+    }
+
+    private void importAlicesDates(String validUntil, String blockedUntil) {
+        String table = "student_id,valid_until,blocked_until\n%s,%s,%s\n"
+                .formatted(staff.get("/v1/users/1").get("student_id").getAsString(), validUntil, blockedUntil);
+        String file = Base64.getEncoder().encodeToString(table.getBytes(StandardCharsets.UTF_8));
+        staff.ok("POST /v1/users:import", "{'file':'" + file + "'}");
     }
 
     @Test

@@ -1,4 +1,4 @@
-/** Finds and describes a user's suspensions. */
+/** Finds and describes a user's suspensions, and finds the end of their block. */
 
 import { formatClock, formatDay, libraryNow, parseTime } from '../base/times.js';
 import { say } from '../base/words.js';
@@ -21,3 +21,17 @@ export const suspensionText = (end, place = '') =>
     place,
     until: `${formatDay(parseTime(end))}, ${formatClock(parseTime(end))}`,
   });
+
+/**
+ * Returns when a blocked user can reserve again, or undefined if any block has no end or the account expires first.
+ * @param {Partial<import('dlsms/api').components['schemas']['User']>} user
+ */
+export function blockEnd({ block_columns: columns = [], ...user }) {
+  const importedEnds = columns.map((each) => (each === 'blocked_until' ? user.imported_block_end_time : undefined));
+  const ends = user.blocked_until_time ? [user.blocked_until_time, ...importedEnds] : importedEnds;
+  if (!ends.length || ends.includes(undefined)) {
+    return undefined;
+  }
+  const last = new Date(Math.max(...ends.map((each) => +parseTime(each))));
+  return user.valid_until_time && parseTime(user.valid_until_time) <= last ? undefined : last;
+}

@@ -6,12 +6,14 @@ import {
   formatDay,
   formatDayAndTime,
   formatFullDate,
+  formatLastDay,
   isoDate,
   libraryNow,
   parseTime,
   toInstant,
 } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
+import { blockEnd } from '../../shared/domain/suspensions.js';
 import { checkbox, field } from '../common/components.js';
 import { anyPlaceName, show } from '../common/desk.js';
 
@@ -25,12 +27,13 @@ const localSuspensions = (user) =>
 export const hasPenalties = (user) =>
   Boolean(user.no_show_times?.length || user.paused_until_time || localSuspensions(user).length);
 
-/** Renders the user's block, suspensions and no-shows, each with its cause. @param {User} user */
+/** Renders the user's expiry date, and their block, suspensions and no-shows with the causes. @param {User} user */
 export function standing(user) {
   const suspensionEnd = parseTime(user.paused_until_time);
   const noShows = user.no_show_times ?? [];
   return html`
     ${user.blocked ? blockNotice(user) : nothing}
+    ${user.valid_until_time ? expiryNotice(parseTime(user.valid_until_time)) : nothing}
     ${
       suspensionEnd > libraryNow()
         ? suspensionNotice(say('staff.is-paused', { day: formatDay(suspensionEnd) }), user.paused_for_times)
@@ -56,12 +59,18 @@ const suspensionNotice = (text, causes = []) => html`
   <p class="alert suspension">${text}
     ${causes.length ? html`<br>${say('staff.paused-for', { dates: dates(causes) })}` : nothing}</p>`;
 
+/** @param {Date} end */
+const expiryNotice = (end) =>
+  html`<p class="small expiry">${say('staff.valid-until', { day: formatLastDay(end) })}</p>`;
+
 /** @param {User} user */
-function blockNotice({ block_reason: reason, blocked_until_time: until, block_columns: columns = [] }) {
+function blockNotice(user) {
+  const { block_reason: reason, block_columns: columns = [] } = user;
+  const until = blockEnd(user);
   const lines = [
     ...columns.map((each) => say(/** @type {'staff.blocked-for-status'} */ (`staff.blocked-for-${each}`))),
     reason && say('staff.block-reason', { reason }),
-    until && say('staff.block-ends', { day: formatFullDate(parseTime(until)) }),
+    until && say('staff.block-ends', { day: formatFullDate(until) }),
   ];
   return html`<p class="alert block-notice">${say(columns.length ? 'staff.is-blocked-by-import' : 'staff.is-blocked')}
     ${lines.filter(Boolean).map((line) => html`<br>${line}`)}</p>`;

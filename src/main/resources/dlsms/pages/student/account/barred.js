@@ -1,9 +1,9 @@
 /** Explains why the user can't reserve, from what the server says about their account and their groups. */
 
-import { formatFullDate, parseTime } from '../../shared/base/times.js';
+import { formatFullDate } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { exclusionText } from '../../shared/domain/rule-texts.js';
-import { currentSuspensions, suspensionText } from '../../shared/domain/suspensions.js';
+import { blockEnd, currentSuspensions, suspensionText } from '../../shared/domain/suspensions.js';
 import { loadAreaNames } from '../state/load.js';
 import { anyPlaceName } from '../state/names.js';
 import * as place from '../state/place.js';
@@ -22,8 +22,11 @@ export function suspensionTexts(isRelevant = () => true) {
 }
 
 function blockText() {
-  const until = session.user?.blocked_until_time;
-  return until ? say('me.blocked-until', { day: formatFullDate(parseTime(until)) }) : say('me.blocked');
+  const user = session.user ?? {};
+  const until = blockEnd(user);
+  return until
+    ? say('me.blocked-until', { day: formatFullDate(until) })
+    : say(user.block_columns?.includes('valid_until') ? 'me.expired' : 'me.blocked');
 }
 
 /**

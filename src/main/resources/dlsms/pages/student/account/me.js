@@ -10,6 +10,7 @@ import {
   signInMethods,
   staysSignedIn,
 } from '../../shared/api/session.js';
+import { formatLastDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
 import { formatGroups } from '../../shared/domain/groups.js';
 import { addSecondFactor } from '../../shared/ui/credentials.js';
@@ -117,6 +118,7 @@ export function accountTab() {
   /** @type {User} */
   const user = session.user ?? {};
   const noShowCount = user.no_show_times?.length ?? 0;
+  const lastDay = user.valid_until_time && formatLastDay(parseTime(user.valid_until_time));
   return html`
     <main class="reads me">
       ${nameAndLogo()}
@@ -124,6 +126,7 @@ export function accountTab() {
       <div><h2 class="name">${user.name}</h2>
         <small>${[user.student_id, settingsRead().value?.email].filter(Boolean).join(' · ')}</small></div>
       ${suspensionTexts().map((each) => html`<p class="alert">${each}</p>`)}
+      ${lastDay ? html`<p class="expiry">${say('me.valid-until', { day: lastDay })}</p>` : nothing}
       ${noShowCount ? html`<p>${sayCount('me.missed', noShowCount)}</p>` : nothing}
       ${hoursLeft()}
       <div class="settings">

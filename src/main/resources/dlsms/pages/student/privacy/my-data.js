@@ -118,6 +118,8 @@ const facts = ({ account, ...data }) => [
   [say(account.groups?.length > 1 ? 'me.groups' : 'me.group'), formatGroups(account.groups)],
   [dataText('block-reason'), account.block_reason],
   [dataText('blocked-until'), formatDateTime(account.blocked_until_time)],
+  [dataText('blocked-until'), account.blocked && formatDateTime(account.imported_block_end_time)],
+  [dataText('valid-until'), formatDateTime(account.valid_until_time)],
   [say('messages.email'), account.email],
   [dataText('bounced'), formatDateTime(account.email_bounce_time)],
   [say('me.language'), joinParts(...new Set([account.language, account.page_language].map(languageName)))],

@@ -170,6 +170,21 @@ class BlockTermsTest {
         refused(Refusal.ACCOUNT_NOT_VALID_THEN, campus.ann.confirms(late));
     }
 
+    @Test
+    void userIsToldWhenTheLastBlockEndsUnlessTheAccountExpiresFirst() {
+        List<PersonalNotice> notices = new ArrayList<>();
+        campus.library.setEntryListener(entry -> notices.addAll(PersonalNotices.forMessages(entry)));
+
+        importAnnsDates("10:00", "15:00");
+        for (String end : List.of("09:00", "12:00", "15:00")) {
+            changeAnn(block(Optional.of(campus.at(end)), false), "Noise");
+        }
+
+        assertThat(notices)
+                .extracting(PersonalNotice::until)
+                .containsExactly(Optional.of(campus.at("10:00")), Optional.of(campus.at("12:00")), Optional.empty());
+    }
+
     private void importAnnsDates(String blockedUntil, String validUntil) {
         String id = campus.library.state.user(campus.ann.id()).orElseThrow().studentId();
         var blocks = new TreeMap<>(Map.of(BlockCause.BLOCKED_UNTIL, true, BlockCause.VALID_UNTIL, false));
