@@ -11,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -146,14 +147,20 @@ public final class Responses {
         if (usesGzip) {
             response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
         }
-        if (usesGzip || content.size() <= JsonBytes.UNCOMPRESSED_BYTES_MAX) {
-            Buffer body = usesGzip ? content.gzip() : content.plain();
-            response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
-            response.end(body);
+        int length = usesGzip ? content.gzip().length() : content.size();
+        response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(length));
+        if (isHead(context)) {
+            response.end();
+        } else if (usesGzip || length <= JsonBytes.UNCOMPRESSED_BYTES_MAX) {
+            response.end(usesGzip ? content.gzip() : content.plain());
         } else {
-            response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.size()));
             writeUncompressed(content.parts().iterator(), response).onSuccess(_ -> response.end());
         }
+    }
+
+    /** Returns whether the response must have no body. Vert.x leaves it out over HTTP/1.1, but not over HTTP/2. */
+    static boolean isHead(RoutingContext context) {
+        return context.request().method() == HttpMethod.HEAD;
     }
 
     /** Writes one part at a time, and lets the event loop serve other connections in between. */
@@ -196,7 +203,11 @@ public final class Responses {
                         HttpHeaders.CONTENT_LENGTH,
                         Integer.toString(file.getData().size()))
                 .putHeader("X-Content-Type-Options", "nosniff");
-        sendChunksFrom(0, file, response);
+        if (isHead(context)) {
+            response.end();
+        } else {
+            sendChunksFrom(0, file, response);
+        }
     }
 
     static boolean isPicture(HttpBody file) {

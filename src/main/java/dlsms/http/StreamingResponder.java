@@ -95,7 +95,7 @@ final class StreamingResponder implements DirectCalls.Responder {
         if (!response.headWritten()) {
             begin(type);
         }
-        return writer.get().onSuccess(_ -> onWritten());
+        return Responses.isHead(context) ? response.end() : writer.get().onSuccess(_ -> onWritten());
     }
 
     private void onWritten() {

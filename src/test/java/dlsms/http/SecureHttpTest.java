@@ -3,6 +3,7 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.core.model.value.Role;
 import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.TlsFolder;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -32,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SecureHttpTest {
 
     private static final String SIGN_IN = "{\"student_id\":\"S2021001\",\"password\":\"password123\",\"cookie\":true}";
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path folder;
@@ -72,6 +76,44 @@ class SecureHttpTest {
         assertThat(node.send(node.request("/")).headers().firstValue("Strict-Transport-Security"))
                 .as("without TLS, browsers must not be told so")
                 .isEmpty();
+    }
+
+    @Test
+    void responseToHeadHasNoBody() throws Exception {
+        for (Version version : List.of(Version.HTTP_2, Version.HTTP_1_1)) {
+            for (String path : List.of("/", "/v1/branches", "/v1/nothing", "/v1/users:export?format=CSV")) {
+                var get = send(version, byStaff(path));
+                var head = send(version, byStaff(path).HEAD());
+
+                assertThat(head.body()).as("%s over %s", path, version).isEmpty();
+                assertThat(head.statusCode()).isEqualTo(get.statusCode());
+                assertThat(head.headers().firstValue("Content-Length"))
+                        .isEqualTo(get.headers().firstValue("Content-Length"));
+            }
+        }
+    }
+
+    @Test
+    void headOfAStreamEndsAfterItsHeaders() throws Exception {
+        for (Version version : List.of(Version.HTTP_2, Version.HTTP_1_1)) {
+            try (var client = client(version)) {
+                var head = client.send(
+                        byStaff("/v1/branches/Main%20Library/live").HEAD().build(), BodyHandlers.ofLines());
+
+                try (var lines = head.body()) {
+                    assertThat(lines.findFirst()).isEmpty();
+                }
+                assertThat(head.headers().firstValue("Content-Type")).hasValue("text/event-stream");
+                assertThat(client.send(byStaff("/v1/branches").timeout(TIMEOUT).build(), BodyHandlers.discarding())
+                                .statusCode())
+                        .as("the next request on the connection")
+                        .isEqualTo(200);
+            }
+        }
+    }
+
+    private HttpRequest.Builder byStaff(String path) {
+        return HttpRequest.newBuilder(uri(path)).header("Authorization", "Bearer " + node.token(0, Role.STAFF));
     }
 
     /** Browsers from before 2023 send only the Origin header, and may send each cookie in a separate header field. */
@@ -128,10 +170,13 @@ class SecureHttpTest {
     }
 
     private HttpResponse<String> send(Version version, HttpRequest.Builder request) throws Exception {
-        try (var client =
-                HttpClient.newBuilder().version(version).sslContext(trust()).build()) {
+        try (var client = client(version)) {
             return client.send(request.build(), BodyHandlers.ofString());
         }
+    }
+
+    private HttpClient client(Version version) throws IOException, GeneralSecurityException {
+        return HttpClient.newBuilder().version(version).sslContext(trust()).build();
     }
 
     private SSLContext trust() throws IOException, GeneralSecurityException {
