@@ -111,12 +111,14 @@ public final class ImportedBlocks {
     private static List<BlockCause> causesAfter(User user, LibraryCommand.UserRow row) {
         List<BlockCause> before = user.details().access().importedBlocks();
         Optional<Boolean> isBlocked = row.change().blocked();
-        if (isBlocked.isPresent()) {
+        if (isBlocked.orElse(false)) {
             // An export says yes for any block, and importing it again must change nothing.
-            return !isBlocked.get() ? List.of() : before.isEmpty() ? List.of(BlockCause.BLOCKED) : before;
+            return before.isEmpty() ? List.of(BlockCause.BLOCKED) : before;
         }
         Set<BlockCause> causes = EnumSet.noneOf(BlockCause.class);
-        causes.addAll(before);
+        if (isBlocked.isEmpty()) {
+            causes.addAll(before);
+        }
         row.blocks().forEach((cause, applies) -> {
             // A librarian's expired card must not take away her staff rights, and those of her keys.
             if (applies && !(cause.isDate() && user.isPrivileged())) {

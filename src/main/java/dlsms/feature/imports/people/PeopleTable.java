@@ -308,7 +308,8 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         }
         SortedMap<BlockCause, Boolean> blocks = new TreeMap<>();
         ImportedDates upcoming = ImportedDates.NONE;
-        if (change.blocked().isPresent()) { // this overrides the row's dates, so their earlier values no longer apply
+        // Yes overrides the row's dates, so their earlier values no longer apply. During an upgrade, so does no.
+        if (change.blocked().filter(isBlocked -> isBlocked || !liftsBlocks).isPresent()) {
             dates.stream().flatMap(AccountDates::causes).forEach(cause -> blocks.put(cause, false));
         } else {
             status.flatMap(StudentStatus::parse)
@@ -350,10 +351,8 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
             return Optional.empty();
         }
         LibraryCommand.UserRow row = rowOfUser.get();
-        boolean wouldLift = row.change()
-                .blocked()
-                .map(isBlocked -> !isBlocked)
-                .orElse(!row.blocks().isEmpty() && !row.blocks().containsValue(true));
+        boolean wouldLift = !row.blocks().containsValue(true)
+                && !row.change().blocked().orElse(row.blocks().isEmpty());
         return wouldLift
                 ? Optional.of("stays blocked: only staff can lift a block that they or a release before 2.0 have set")
                 : Optional.empty();

@@ -93,7 +93,24 @@ class BlocksAndCardsOverHttpTest {
         assertThat(imports(table.formatted(lastDay.plusDays(1))).toString()).contains("new dates");
         ana.ok("POST /v1/reservations", noonOf(lastDay.plusDays(1)));
         imports("student_id,valid_until,blocked\nA,%s,no\n".formatted(lastDay));
+        assertThat(ana.outcome("POST /v1/reservations", noonOf(lastDay.plusDays(2))))
+                .isEqualTo("ACCOUNT_NOT_VALID_THEN");
+        imports("student_id,valid_until\nA,\n");
         ana.ok("POST /v1/reservations", noonOf(lastDay.plusDays(2)));
+    }
+
+    @Test
+    void personWhoIsNotMarkedAsBlockedIsStillBlockedByTheOtherColumns() {
+        imports("student_id,name,blocked_until\nC,Cy,2999-01-01\n");
+
+        imports("""
+                student_id,name,blocked,status,valid_until
+                A,Ana,no,active,2001-01-01
+                B,Bo,no,withdrawn,2999-01-01
+                C,Cy,no,active,2999-01-01
+                """);
+
+        assertThat(blocks("A", "B", "C")).containsExactly(true, true, false);
     }
 
     private static String noonOf(LocalDate day) {
