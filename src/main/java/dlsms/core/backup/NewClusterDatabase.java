@@ -1,6 +1,7 @@
 package dlsms.core.backup;
 
 import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.LevelCodec;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Micros;
 import dlsms.core.storage.AppliedRecords;
@@ -144,7 +145,7 @@ public final class NewClusterDatabase {
     }
 
     private static AppliedRecord.Builder withLoanIdsShifted(AppliedRecord applied) {
-        if (applied.getLevel() < Behaviour.UNIQUE_LOAN_IDS.level().number()) {
+        if (!LevelCodec.decode(applied.getLevel()).has(Behaviour.UNIQUE_LOAN_IDS)) {
             return applied.toBuilder();
         }
         return applied.toBuilder()
