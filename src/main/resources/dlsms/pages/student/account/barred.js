@@ -22,11 +22,10 @@ export function suspensionTexts(isRelevant = () => true) {
 }
 
 function blockText() {
-  const user = session.user ?? {};
-  const until = blockEnd(user);
+  const until = blockEnd(session.user ?? {});
   return until
     ? say('me.blocked-until', { day: formatFullDate(until) })
-    : say(user.block_columns?.includes('valid_until') ? 'me.expired' : 'me.blocked');
+    : say(session.user?.block_columns?.includes('valid_until') ? 'me.expired' : 'me.blocked');
 }
 
 /**
