@@ -107,7 +107,9 @@ public record AccountDetails(
     /** Returns whether the account has a block that no import can lift. */
     public boolean isBlockedByStaff() {
         return isBlocked()
-                && (access.importedBlocks().isEmpty() || access.block().until().isPresent());
+                && (access.importedBlocks().isEmpty()
+                        || access.importedBlocks().contains(BlockCause.STAFF)
+                        || access.block().until().isPresent());
     }
 
     /** Returns the penalties of each branch and area, areas first, followed by those of the whole library. */

@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Timestamp;
 import dlsms.core.codec.NamedFieldCodec;
 import dlsms.core.model.Block;
+import dlsms.core.model.BlockCause;
 import dlsms.core.model.Groups;
 import dlsms.core.model.ImportedDates;
 import dlsms.core.model.Penalties;
@@ -517,10 +518,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         ImportedDates dates = user.details().access().importedDates();
         dates.validUntil().map(Convert::timestamp).ifPresent(message::setValidUntilTime);
         dates.blockedUntil().map(Convert::timestamp).ifPresent(message::setImportedBlockEndTime);
-        user.details()
-                .access()
-                .importedBlocks()
-                .forEach(cause -> message.addBlockColumns(cause.name().toLowerCase(Locale.ROOT)));
+        List<BlockCause> causes = user.details().access().importedBlocks();
+        if (!causes.contains(BlockCause.STAFF)) {
+            causes.forEach(cause -> message.addBlockColumns(cause.label()));
+        }
         user.details()
                 .pausedUntil()
                 .ifPresent(until -> message.setPausedUntilTime(Convert.timestamp(until))

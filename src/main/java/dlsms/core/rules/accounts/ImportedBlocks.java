@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides which blocks an imported row sets and lifts. Each column lifts only its own block, because a library may
@@ -51,8 +52,13 @@ public final class ImportedBlocks {
         if (!context.has(Behaviour.IMPORTED_BLOCKS)) {
             return after;
         }
-        AccountAccess access = after.details().access().with(datesAfter(before, row));
-        return withCauses(before, row, after.with(after.details().with(access)));
+        boolean hasEndlessStaffBlock = before.details().isBlockedByStaff()
+                && before.details().access().block().until().isEmpty();
+        AccountAccess access = after.details()
+                .access()
+                .with(datesAfter(before, row))
+                .withImportedBlocks(toStored(causesAfter(before, row), hasEndlessStaffBlock));
+        return after.with(after.details().with(access));
     }
 
     /** Sets and lifts the blocks whose imported dates have come. */
@@ -97,27 +103,40 @@ public final class ImportedBlocks {
                 (row.blocks().containsKey(BlockCause.BLOCKED_UNTIL) ? imported : before).blockedUntil());
     }
 
-    /** Records why the row leaves the account blocked, also for the time after a block by staff has ended. */
-    private static User withCauses(User before, LibraryCommand.UserRow row, User after) {
-        // An export says yes for a block with an end too, which must not make it permanent.
-        boolean outlastsBlock = before.details().access().block().until().isPresent()
-                && !row.change().blocked().orElse(false);
-        if (before.details().isBlockedByStaff() && !outlastsBlock) {
-            return after;
+    /** Returns the causes after staff have set or lifted a block. Lifting their own leaves those of imports. */
+    static List<BlockCause> causesAfterStaffChange(User user, UserChange change) {
+        if (change.blocked().isEmpty()) {
+            return user.details().access().importedBlocks();
         }
-        return after.with(after.details().with(after.details().access().withImportedBlocks(causesAfter(before, row))));
+        boolean isBlocked = change.blocked().get();
+        if (!isBlocked && !user.details().isBlockedByStaff()) {
+            return List.of();
+        }
+        return toStored(
+                importedCauses(user), isBlocked && change.blockOptions().until().isEmpty());
     }
 
-    private static List<BlockCause> causesAfter(User user, LibraryCommand.UserRow row) {
-        List<BlockCause> before = user.details().access().importedBlocks();
-        Optional<Boolean> isBlocked = row.change().blocked();
-        if (isBlocked.orElse(false)) {
-            // An export says yes for any block, and importing it again must change nothing.
-            return before.isEmpty() ? List.of(BlockCause.BLOCKED) : before;
-        }
+    private static Set<BlockCause> importedCauses(User user) {
         Set<BlockCause> causes = EnumSet.noneOf(BlockCause.class);
-        if (isBlocked.isEmpty()) {
-            causes.addAll(before);
+        causes.addAll(user.details().access().importedBlocks());
+        causes.remove(BlockCause.STAFF);
+        return causes;
+    }
+
+    private static List<BlockCause> toStored(Set<BlockCause> imported, boolean hasEndlessStaffBlock) {
+        return hasEndlessStaffBlock && !imported.isEmpty()
+                ? Stream.concat(imported.stream(), Stream.of(BlockCause.STAFF)).toList()
+                : List.copyOf(imported);
+    }
+
+    private static Set<BlockCause> causesAfter(User user, LibraryCommand.UserRow row) {
+        Set<BlockCause> causes = importedCauses(user);
+        Optional<Boolean> isBlocked = row.change().blocked();
+        if (!isBlocked.orElse(true)) {
+            causes.clear();
+        } else if (isBlocked.isPresent() && !user.details().isBlocked()) {
+            // An export says yes for any block, so it adds no cause to an account that is blocked already.
+            causes.add(BlockCause.BLOCKED);
         }
         row.blocks().forEach((cause, applies) -> {
             // A librarian's expired card must not take away her staff rights, and those of her keys.
@@ -127,6 +146,6 @@ public final class ImportedBlocks {
                 causes.remove(cause);
             }
         });
-        return List.copyOf(causes);
+        return causes;
     }
 }

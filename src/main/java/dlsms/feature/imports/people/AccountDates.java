@@ -38,7 +38,7 @@ record AccountDates(LocalDate today, Set<String> columns, DateTimeCells datePars
     }
 
     /** Returns the blocks about which the file has a date column. */
-    Stream<BlockCause> causes() {
+    private Stream<BlockCause> causes() {
         return Stream.of(
                         Map.entry(VALID_UNTIL, BlockCause.VALID_UNTIL),
                         Map.entry(BLOCKED_UNTIL, BlockCause.BLOCKED_UNTIL))

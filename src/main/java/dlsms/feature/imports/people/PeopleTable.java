@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -308,10 +309,12 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         }
         SortedMap<BlockCause, Boolean> blocks = new TreeMap<>();
         ImportedDates upcoming = ImportedDates.NONE;
-        // Yes overrides the row's dates, so their earlier values no longer apply. During an upgrade, so does no.
-        if (change.blocked().filter(isBlocked -> isBlocked || !liftsBlocks).isPresent()) {
-            dates.stream().flatMap(AccountDates::causes).forEach(cause -> blocks.put(cause, false));
-        } else {
+        if (change.blocked().orElse(false)
+                && line.cell(PeopleColumns.BLOCK_CAUSES).isEmpty()) {
+            blocks.put(BlockCause.BLOCKED, true);
+        }
+        // During an upgrade, yes or no overrides the row's status and dates.
+        if (liftsBlocks || change.blocked().isEmpty()) {
             status.flatMap(StudentStatus::parse)
                     .ifPresent(known -> blocks.put(BlockCause.STATUS, known == StudentStatus.LEFT));
             if (dates.isPresent()) {
@@ -552,6 +555,17 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                 new Cell(PeopleColumns.of(field).name(), details.profile().get(field))));
         AccountFlag.APPENDED.forEach(flag -> cells.add(cell(details, flag)));
         return List.copyOf(cells);
+    }
+
+    @Override
+    public List<Cell> toExportedCells(User user, Calendars calendars) {
+        Set<BlockCause> causes = new TreeSet<>(user.details().access().importedBlocks());
+        if (user.details().isBlockedByStaff()) {
+            causes.add(BlockCause.STAFF);
+        }
+        String text = causes.stream().map(BlockCause::label).collect(Collectors.joining(" "));
+        var last = new Cell(PeopleColumns.BLOCK_CAUSES.name(), text);
+        return Stream.concat(toCells(user, calendars).stream(), Stream.of(last)).toList();
     }
 
     private static Cell cell(AccountDetails details, AccountFlag flag) {

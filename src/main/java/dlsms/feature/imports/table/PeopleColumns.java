@@ -87,11 +87,14 @@ public final class PeopleColumns {
     public static final Column BLOCKED_UNTIL =
             Column.of("blocked_until", "debarred").asDates();
 
+    /** Only exports have this column. It tells their yes under {@code blocked} from that of a library's own list. */
+    public static final Column BLOCK_CAUSES = Column.of("block_causes");
+
     public static final List<Column> ALL = Stream.of(
                     Stream.of(STUDENT_ID, NAME, FIRST_NAME, LAST_NAME, GROUP, STATUS, CARD, BLOCKED),
                     ProfileField.APPENDED.stream().map(PeopleColumns::of),
                     AccountFlag.APPENDED.stream().map(PeopleColumns::of),
-                    Stream.of(VALID_UNTIL, BLOCKED_UNTIL))
+                    Stream.of(VALID_UNTIL, BLOCKED_UNTIL, BLOCK_CAUSES))
             .flatMap(Function.identity())
             .toList();
 

@@ -147,6 +147,23 @@ class BlockTermsTest {
         assertThat(campus.library.state.nextDeadline()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void liftingABlockByStaffLeavesAnExpiryThatHasPassedMeanwhile(boolean hasEnd) {
+        importAnnsDates("10:00", "12:00");
+        changeAnn(block(hasEnd ? Optional.of(campus.at("18:00")) : Optional.empty(), false), "Noise");
+        campus.ticksUntil("12:00");
+
+        changeAnn(UserChange.NONE.withBlocked(Optional.of(false)), "");
+
+        refused(Refusal.BLOCKED, campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
+        assertThat(ann().access().block()).isEqualTo(Block.NONE);
+        assertThat(ann().access().importedBlocks()).containsExactly(BlockCause.VALID_UNTIL);
+
+        changeAnn(UserChange.NONE.withBlocked(Optional.of(false)), "");
+        accepted(campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
+    }
+
     @Test
     void importedDatesDoNotBlockSomebodyWhoHasJoinedTheStaff() {
         importAnnsDates("09:00", "12:00");

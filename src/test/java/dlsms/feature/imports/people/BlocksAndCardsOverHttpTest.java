@@ -138,7 +138,62 @@ class BlocksAndCardsOverHttpTest {
         imports("student_id,status\nB,active\n");
         imports("student_id,blocked\nB,yes\nC,no\n");
         imports("student_id,blocked_until\nB,\n");
-        assertThat(blocks("B", "C")).containsOnly(false);
+        assertThat(blocks("B", "C")).containsExactly(true, false);
+    }
+
+    @Test
+    void liftingABlockByStaffLeavesWhatWasImportedMeanwhile() {
+        imports("student_id,name\nA,Ana\nB,Bo\nC,Cy\n");
+        List<String> ids = List.of("A", "B", "C");
+        ids.forEach(id -> staff.ok("PATCH /v1/users/student:" + id, "{'blocked':true}"));
+        imports("student_id,status,blocked\nA,withdrawn,\nB,,yes\nC,withdrawn,\n");
+        imports("student_id,status\nC,active\n");
+        assertThat(blocks("A", "B", "C")).containsOnly(true);
+
+        ids.forEach(id -> staff.ok("PATCH /v1/users/student:" + id, "{'blocked':false}"));
+
+        assertThat(blocks("A", "B", "C")).containsExactly(true, true, false);
+        assertThat(user("A").get("block_columns").toString()).isEqualTo("[\"status\"]");
+    }
+
+    @Test
+    void blockedPersonKeepsTheExpiryDateOfTheSameRow() {
+        LocalDate lastDay =
+                LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC).plusDays(3);
+
+        imports("student_id,name,blocked,valid_until\nA,Ana,yes,%s\n".formatted(lastDay));
+        imports("student_id,blocked\nA,no\n");
+
+        assertThat(user("A").toString()).contains(lastDay.plusDays(1) + "T00:00:00Z");
+    }
+
+    @Test
+    void importingAnExportChangesNobodysBlock() {
+        LocalDate soon =
+                LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC).plusDays(3);
+        imports("""
+                student_id,name,blocked,status,valid_until,blocked_until
+                A,Ana,no,active,%s,
+                B,Bo,yes,,,
+                C,Cy,no,withdrawn,,
+                D,Di,no,,2001-01-01,
+                E,Ed,no,,,%1$s
+                F,Fay,,,,
+                G,Gus,,,,
+                H,Hal,,,,%1$s
+                """.formatted(soon));
+        staff.ok("PATCH /v1/users/student:F", "{'blocked':true}");
+        staff.ok("PATCH /v1/users/student:G", "{'blocked':true,'blocked_until_time':'%sT00:00:00Z'}".formatted(soon));
+        staff.ok("PATCH /v1/users/student:H", "{'blocked':true}");
+        List<String> ids = List.of("A", "B", "C", "D", "E", "F", "G", "H");
+        List<JsonObject> before = ids.stream().map(this::user).toList();
+
+        JsonObject report =
+                imports(staff.send("GET /v1/users:export?format=CSV", "").body());
+
+        assertThat(List.of("problems", "conflicts", "rows"))
+                .allSatisfy(list -> assertThat(report.getAsJsonArray(list)).isEmpty());
+        assertThat(ids.stream().map(this::user)).isEqualTo(before);
     }
 
     @Test
