@@ -216,8 +216,9 @@ class StaffViewStatesTest {
             browser.find(".menu [aria-current][href='" + page + "']");
             browser.awaitResponses();
             browser.find("#content .loading");
-            List<String> answered = browser.texts(".right-now"); // these lists come from reads, not from the stream
-            assertThat(content().replace(String.join("", answered), ""))
+            // The lists of "Right now" come from reads. They can be drawn at any time, so take both texts at once.
+            List<String> texts = browser.texts("#content, .right-now");
+            assertThat(texts.getFirst().replace(String.join("", texts.subList(1, texts.size())), ""))
                     .as(page)
                     .doesNotContainPattern(CLAIM);
         }
