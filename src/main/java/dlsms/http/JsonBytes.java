@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class JsonBytes {
 
-    /** A longer text is kept only in compressed parts of about this size. */
+    /** Longer texts are split into parts of about this size, which are stored compressed. */
     static final int UNCOMPRESSED_BYTES_MAX = 1 << 20;
 
     private final List<BodyPart> fullParts = new ArrayList<>();

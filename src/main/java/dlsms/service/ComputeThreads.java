@@ -38,8 +38,8 @@ final class ComputeThreads implements Executor {
     }
 
     /**
-     * Like {@link #execute}, but if another task calls this, the step runs at once, in the same turn. In the queue, its
-     * large input would outlive the young generation.
+     * Like {@link #execute}, but runs the step immediately if the caller is one of these tasks. If the step were
+     * queued, its large input could be promoted to the old generation.
      */
     void executeNextStep(Runnable step) {
         if (CURRENT.isBound() && CURRENT.get() == this) {

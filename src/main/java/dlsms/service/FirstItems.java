@@ -28,7 +28,7 @@ public final class FirstItems<T> {
         }
     }
 
-    /** Returns an item after which none is kept any more, once enough have been added. */
+    /** Returns an upper bound for the items that are kept, or empty if there is none yet. */
     public Optional<T> cutoff() {
         return isFull ? Optional.of(items.get(max - 1)) : Optional.empty();
     }

@@ -18,7 +18,7 @@ public final class PastReservations {
         return new HistoryQuery(seats, period, earliestCreation(machine, period.start()), newestId, searchedMax);
     }
 
-    /** Reservations that were made before the returned time can't last until {@code start}. */
+    /** Returns the earliest creation time of a reservation that ends at or after {@code start}. */
     static Instant earliestCreation(LibraryMachine machine, Instant start) {
         return start.minus(machine.policy().aheadMax().plusDays(1));
     }

@@ -145,7 +145,7 @@ public record SeatTimes(
                 .toList());
     }
 
-    /** Returns a list that the caller may change. */
+    /** Returns at most {@code max} periods that end after the moment, ordered by start, in a mutable list. */
     private static List<TakenPeriod> takenPeriodsAfter(SeatSchedule seat, Instant moment, int max) {
         List<TakenPeriod> periods = new ArrayList<>();
         for (Reservation each : seat.reservationsEndingAfter(moment, max)) {

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class ChangeExtent {
     private static final Slot ALL_TIME = new Slot(Instant.MIN, Instant.MAX);
 
-    /** The rules that apply only once a seat is offered or reserved. They never decide who may have it. */
+    /** The rules that apply only after a seat has been offered or reserved, and so don't affect eligibility. */
     private static final Set<BookingRule> LATER_RULES = EnumSet.of(
             BookingRule.OFFER_MINUTES,
             BookingRule.CANCEL_BEFORE_MINUTES,

@@ -63,7 +63,7 @@ final class ExportedRows {
         return EXPORTED_ID.matcher(id).matches();
     }
 
-    /** Returns the reservation's number in an {@linkplain #isExportedId exported id}, or any if it is too large. */
+    /** Returns the reservation's number in an {@linkplain #isExportedId exported id}. It wraps on overflow. */
     static int numberOf(String exportedId) {
         return new BigInteger(exportedId.substring(1, exportedId.indexOf('-'))).intValue();
     }

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the reasons to give to those who lose a seat to an imported closure. All notices of a command have the same
- * reason, so if the command takes seats from reservations, its other closures are left out.
+ * Collects the reasons of imported closures, for the notices to affected users. All notices of a command share one
+ * reason, so if any closure displaces a reservation, the closures that displace none are ignored.
  */
 final class ClosureReasons {
 

@@ -87,7 +87,7 @@ public final class PeopleColumns {
     public static final Column BLOCKED_UNTIL =
             Column.of("blocked_until", "debarred").asDates();
 
-    /** Only exports have this column. It tells their yes under {@code blocked} from that of a library's own list. */
+    /** Only exports have this column, so it distinguishes a re-imported export from a library's own list. */
     public static final Column BLOCK_CAUSES = Column.of("block_causes");
 
     public static final List<Column> ALL = Stream.of(
