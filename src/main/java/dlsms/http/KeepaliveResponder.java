@@ -46,7 +46,7 @@ final class KeepaliveResponder implements DirectCalls.Responder {
 
     private void sendSpace() {
         HttpServerResponse response = context.response();
-        if (response.ended() || response.closed()) {
+        if (response.ended() || response.closed() || Responses.isHead(context)) {
             context.vertx().cancelTimer(timerId);
             return;
         }

@@ -12,12 +12,13 @@ import dlsms.wire.v1.Branch;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,13 +36,13 @@ class KeepaliveResponderTest {
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = HttpClient.newHttpClient();
     private final CompletableFuture<KeepaliveResponder> answer = new CompletableFuture<>();
-    private InputStream body;
+    private URI address;
 
-    /** Sends a request, and waits for the first keep-alive space. */
     @BeforeEach
-    void ask() throws Exception {
+    void start() throws Exception {
         Router router = Router.router(vertx);
-        router.get().handler(context -> {
+        router.get("/ready").handler(RoutingContext::end);
+        router.route().handler(context -> {
             var thread = vertx.getOrCreateContext();
             var usual = new UnaryResponder(context, thread, new IdentityCache<>(1, ENCODE), ENCODE, 200, false);
             answer.complete(new KeepaliveResponder(context, thread, usual, ENCODE, 1));
@@ -52,10 +53,15 @@ class KeepaliveResponderTest {
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get();
-        URI there = URI.create("http://127.0.0.1:" + server.actualPort() + "/v1/branches");
-        body = client.send(HttpRequest.newBuilder(there).build(), HttpResponse.BodyHandlers.ofInputStream())
+        address = URI.create("http://127.0.0.1:" + server.actualPort() + "/v1/branches");
+    }
+
+    /** Sends a request, and waits for the first keep-alive space. */
+    private InputStream ask() throws Exception {
+        InputStream body = client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofInputStream())
                 .body();
         assertThat(body.read()).isEqualTo(' ');
+        return body;
     }
 
     @AfterEach
@@ -66,6 +72,7 @@ class KeepaliveResponderTest {
 
     @Test
     void slowResponseIsPrecededByKeepAliveSpaces() throws Exception {
+        InputStream body = ask();
         answer.get().send(BRANCH);
         answer.get().end(new DirectCalls.Completion(Optional.empty(), "", false));
 
@@ -75,8 +82,25 @@ class KeepaliveResponderTest {
 
     @Test
     void failureAfterAKeepAliveSpaceAbortsTheResponse() throws Exception {
+        InputStream body = ask();
         answer.get().end(new DirectCalls.Completion(Optional.of(Problem.of(new Failure.NotNow("away"))), "", false));
 
         assertThatThrownBy(() -> body.readAllBytes()).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void slowHeadOverHttp2HasNoBody() throws Exception {
+        client.send(HttpRequest.newBuilder(address.resolve("/ready")).build(), BodyHandlers.discarding());
+        var pending = client.sendAsync(HttpRequest.newBuilder(address).HEAD().build(), BodyHandlers.ofString());
+        KeepaliveResponder responder = answer.get();
+        vertx.timer(50).await(); // many keep-alive intervals
+        responder.send(BRANCH);
+        responder.end(new DirectCalls.Completion(Optional.empty(), "", false));
+
+        var response = pending.get();
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+        assertThat(response.body()).isEmpty();
+        assertThat(response.headers().firstValueAsLong("Content-Length"))
+                .hasValue(ENCODE.apply(BRANCH).size());
     }
 }
