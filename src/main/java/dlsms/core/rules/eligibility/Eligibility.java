@@ -14,13 +14,11 @@ import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -96,14 +94,10 @@ public final class Eligibility {
     /** Returns a refusal for each requirement that the request doesn't meet. */
     public static List<Outcome.Rejected> listRefusals(RuleContext context, Seat seat, SeatRequest request) {
         BookingAttempt attempt = BookingAttempt.of(context, seat, request);
-        List<Outcome.Rejected> refusals = new ArrayList<>();
-        Consumer<Outcome.Rejected> collect = refusals::add;
-        for (Requirement requirement : REQUIREMENTS_BY_PATH.get(attempt.path())) {
-            if (requirement.appliesTo(attempt)) {
-                check(requirement, attempt).ifPresent(collect);
-            }
-        }
-        return List.copyOf(refusals);
+        return Stream.of(REQUIREMENTS_BY_PATH.get(attempt.path()))
+                .filter(each -> each.appliesTo(attempt))
+                .flatMap(each -> check(each, attempt).stream())
+                .toList();
     }
 
     private static Optional<Outcome.Rejected> findFirstRefusal(BookingAttempt attempt, Predicate<Requirement> filter) {

@@ -209,9 +209,7 @@ public final class ReplacementSeats {
                 context.state().places().detailsOf(Scope.of(own)).picture().file();
         Optional<Seat> best = Optional.empty();
         double bestDistance = 0;
-        BitSet free = pool.freeSeats();
-        for (int number = free.nextSetBit(0); number >= 0; number = free.nextSetBit(number + 1)) {
-            Seat seat = index.seat(number);
+        for (Seat seat : index.seats(pool.freeSeats()).toList()) {
             double distance = own.distanceTo(seat, floorPlan);
             if ((best.isEmpty() || distance < bestDistance) && isFree(seat, need)) {
                 best = Optional.of(seat);
