@@ -49,7 +49,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -309,8 +308,10 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         }
         SortedMap<BlockCause, Boolean> blocks = new TreeMap<>();
         ImportedDates upcoming = ImportedDates.NONE;
-        if (change.blocked().orElse(false)
-                && line.cell(PeopleColumns.BLOCK_CAUSES).isEmpty()) {
+        // An export says yes for any block, so its yes is no cause of its own. Only exports have message settings.
+        boolean isExported =
+                line.cells().containsKey(PeopleColumns.of(ProfileField.MESSAGES).name());
+        if (change.blocked().orElse(false) && !isExported) {
             blocks.put(BlockCause.BLOCKED, true);
         }
         // During an upgrade, yes or no overrides the row's status and dates.
@@ -555,17 +556,6 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                 new Cell(PeopleColumns.of(field).name(), details.profile().get(field))));
         AccountFlag.APPENDED.forEach(flag -> cells.add(cell(details, flag)));
         return List.copyOf(cells);
-    }
-
-    @Override
-    public List<Cell> toExportedCells(User user, Calendars calendars) {
-        Set<BlockCause> causes = new TreeSet<>(user.details().access().importedBlocks());
-        if (user.details().isBlockedByStaff()) {
-            causes.add(BlockCause.STAFF);
-        }
-        String text = causes.stream().map(BlockCause::label).collect(Collectors.joining(" "));
-        var last = new Cell(PeopleColumns.BLOCK_CAUSES.name(), text);
-        return Stream.concat(toCells(user, calendars).stream(), Stream.of(last)).toList();
     }
 
     private static Cell cell(AccountDetails details, AccountFlag flag) {

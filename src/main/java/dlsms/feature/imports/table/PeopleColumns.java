@@ -87,14 +87,11 @@ public final class PeopleColumns {
     public static final Column BLOCKED_UNTIL =
             Column.of("blocked_until", "debarred").asDates();
 
-    /** Only exports have this column, so it distinguishes a re-imported export from a library's own list. */
-    public static final Column BLOCK_CAUSES = Column.of("block_causes");
-
     public static final List<Column> ALL = Stream.of(
                     Stream.of(STUDENT_ID, NAME, FIRST_NAME, LAST_NAME, GROUP, STATUS, CARD, BLOCKED),
                     ProfileField.APPENDED.stream().map(PeopleColumns::of),
                     AccountFlag.APPENDED.stream().map(PeopleColumns::of),
-                    Stream.of(VALID_UNTIL, BLOCKED_UNTIL, BLOCK_CAUSES))
+                    Stream.of(VALID_UNTIL, BLOCKED_UNTIL))
             .flatMap(Function.identity())
             .toList();
 
