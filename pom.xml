@@ -5,7 +5,7 @@
 
   <groupId>dlsms</groupId>
   <artifactId>dlsms</artifactId>
-  <version>2.0.0-SNAPSHOT</version>
+  <version>2.0.0</version>
   <name>DL-SMS</name>
   <description>Keeps the seats of a university's libraries on five nodes that agree by Raft.</description>
 

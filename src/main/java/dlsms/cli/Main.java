@@ -21,7 +21,7 @@ import picocli.CommandLine.ScopeType;
 public final class Main {
 
     static final String NAME = "dlsms";
-    static final String VERSION = "DL-SMS 2.0.0-SNAPSHOT";
+    static final String VERSION = "DL-SMS 2.0.0";
 
     public static void main(String[] arguments) {
         LogLines.install();

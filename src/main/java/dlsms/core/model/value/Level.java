@@ -25,7 +25,7 @@ public enum Level {
     FIVE,
     /** The level of release 1.2.0. */
     SIX,
-    /** The level of release 2.0.0, not released yet. */
+    /** The level of release 2.0.0. */
     SEVEN;
 
     /**
