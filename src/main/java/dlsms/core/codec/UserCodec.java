@@ -330,7 +330,8 @@ public final class UserCodec {
         var user = ImportedUser.newBuilder()
                 .setStudentId(row.studentId())
                 .setChange(encode(row.change()))
-                .setCodeHash(row.codeHash());
+                .setCodeHash(row.codeHash())
+                .setExported(row.isExported());
         row.blocks().forEach((cause, applies) -> {
             if (applies) {
                 user.addBlocks(cause.name());
@@ -351,7 +352,8 @@ public final class UserCodec {
                 decodeChange(user.getChange()),
                 user.getCodeHash(),
                 blocks,
-                decode(user.getDates()));
+                decode(user.getDates()),
+                user.getExported());
     }
 
     static LibraryCommand decode(ImportUsers command) {

@@ -87,6 +87,9 @@ class PersonDialogTest {
         browser.await("dialog .block-notice", "The block ends on");
         assertThat(browser.texts("dialog .block-notice").getFirst()).contains("15", "Jun", "" + (year + 1));
         assertThat(browser.texts("dialog .expiry").getFirst()).contains("31", "Dec", "" + (year + 2));
+        browser.pressText("Edit");
+        browser.find("dialog [name=blocked]");
+        browser.awaitNo("dialog [name=block_reason], dialog [name=block_end]");
 
         node.setSessionCookie(browser, 1, Role.STUDENT);
         browser.open(node.uri("/#me"));

@@ -103,6 +103,15 @@ public final class Calendars {
         return Calendar.ALWAYS_OPEN;
     }
 
+    /**
+     * Returns the time zone of the dates that concern an account rather than a place: that of all branches, or else
+     * that of the first place that has one.
+     */
+    public ZoneOffsets accountZone() {
+        return at(calendars.keySet().stream().filter(this::hasZone).findFirst().orElse(Scope.ALL))
+                .zone();
+    }
+
     /** Returns whether the scope has or inherits a time zone. Otherwise its calendar uses UTC. */
     public boolean hasZone(Scope scope) {
         return table.applicableRecords(scope).stream()

@@ -82,7 +82,7 @@ public final class ImportedBlocks {
         if (dates.blockedUntil().filter(time -> !time.isAfter(context.now())).isPresent()) {
             blocks.put(BlockCause.BLOCKED_UNTIL, false);
         }
-        return new LibraryCommand.UserRow(user.studentId(), UserChange.NONE, "", blocks, ImportedDates.NONE);
+        return new LibraryCommand.UserRow(user.studentId(), UserChange.NONE, "", blocks, ImportedDates.NONE, false);
     }
 
     /** Refuses a stay that would start after the user's imported {@code valid_until}. */
@@ -131,13 +131,14 @@ public final class ImportedBlocks {
 
     private static Set<BlockCause> causesAfter(User user, LibraryCommand.UserRow row) {
         Set<BlockCause> causes = importedCauses(user);
-        Optional<Boolean> isBlocked = row.change().blocked();
-        if (!isBlocked.orElse(true)) {
-            causes.clear();
-        } else if (isBlocked.isPresent() && !user.details().isBlocked()) {
-            // An export says yes for any block, so it adds no cause to an account that is blocked already.
-            causes.add(BlockCause.BLOCKED);
-        }
+        // In an export, the column stands for every block, and in other lists only for its own.
+        row.change().blocked().ifPresent(isBlocked -> {
+            if (!isBlocked) {
+                causes.removeIf(cause -> row.isExported() || cause == BlockCause.BLOCKED);
+            } else if (!row.isExported() || !user.details().isBlocked()) {
+                causes.add(BlockCause.BLOCKED);
+            }
+        });
         row.blocks().forEach((cause, applies) -> {
             // A librarian's expired card must not take away her staff rights, and those of her keys.
             if (applies && !(cause.isDate() && user.isPrivileged())) {

@@ -43,7 +43,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -308,12 +307,6 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         }
         SortedMap<BlockCause, Boolean> blocks = new TreeMap<>();
         ImportedDates upcoming = ImportedDates.NONE;
-        // An export says yes for any block, so its yes is no cause of its own. Only exports have message settings.
-        boolean isExported =
-                line.cells().containsKey(PeopleColumns.of(ProfileField.MESSAGES).name());
-        if (change.blocked().orElse(false) && !isExported) {
-            blocks.put(BlockCause.BLOCKED, true);
-        }
         // During an upgrade, yes or no overrides the row's status and dates.
         if (liftsBlocks || change.blocked().isEmpty()) {
             status.flatMap(StudentStatus::parse)
@@ -328,7 +321,10 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
             return new LibraryCommand.UserRow(
                     id, blocks.containsValue(true) ? change.withBlocked(Optional.of(true)) : change, "");
         }
-        return new LibraryCommand.UserRow(id, change, "", blocks, upcoming);
+        // Only exports have message settings.
+        boolean isExported =
+                line.cells().containsKey(PeopleColumns.of(ProfileField.MESSAGES).name());
+        return new LibraryCommand.UserRow(id, change, "", blocks, upcoming, isExported);
     }
 
     @Override
@@ -463,11 +459,16 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         if (!after.rights().includes(before.rights())) {
             return "loses its staff rights, and so do the API keys that it owns; ";
         }
+        if (before.lifecycle().endedByStaff() && !after.lifecycle().endedByStaff()) {
+            return "is no longer a leaver whose account expires; ";
+        }
         List<BlockCause> causes = after.details().access().importedBlocks();
         if (before.details().isBlocked()
                 && !causes.isEmpty()
                 && !causes.equals(before.details().access().importedBlocks())) {
-            return "stays blocked, now by " + causes.toString().toLowerCase(Locale.ROOT) + "; ";
+            return causes.stream()
+                    .map(BlockCause::label)
+                    .collect(Collectors.joining(" and ", "stays blocked, now because of ", "; "));
         }
         if (!before.isSelfRegistered() || after.isSelfRegistered()) {
             return datesRemark(before.details(), after.details());
@@ -509,7 +510,12 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
     @Override
     public LibraryCommand.UserRow withCode(LibraryCommand.UserRow row, ImportCodes codes) {
         return new LibraryCommand.UserRow(
-                row.studentId(), row.change(), codes.hash(row.studentId()), row.blocks(), row.dates());
+                row.studentId(),
+                row.change(),
+                codes.hash(row.studentId()),
+                row.blocks(),
+                row.dates(),
+                row.isExported());
     }
 
     @Override

@@ -285,8 +285,8 @@ public final class CellReader {
         }
     }
 
-    /** Returns when the day begins in the time zone of the whole library. */
+    /** Returns when the day begins for accounts. */
     public Instant startOfDay(LocalDate day) {
-        return calendars.at(Scope.ALL).startOfDay(day);
+        return calendars.accountZone().toInstant(day, 0);
     }
 }

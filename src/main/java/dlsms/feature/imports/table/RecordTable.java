@@ -1,7 +1,6 @@
 package dlsms.feature.imports.table;
 
 import dlsms.core.model.Policy;
-import dlsms.core.model.Scope;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
@@ -26,7 +25,7 @@ public interface RecordTable<W, R extends StateRecord> extends ImportTable {
     @Override
     default ImportPlan plan(ImportJob job, SheetFile.Table file, ImportOptions options) {
         LocalDate today = job.read(
-                state -> state.calendars().at(Scope.ALL).toLocal(job.now()).toLocalDate());
+                state -> state.calendars().accountZone().toLocal(job.now()).toLocalDate());
         return new RecordImport<>(job, forFile(file, today), file);
     }
 

@@ -1,5 +1,6 @@
 package dlsms.feature.messages.delivery;
 
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.CalendarEffect;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.NextStep;
@@ -297,6 +298,9 @@ final class MessageContentLoader {
     }
 
     private ZoneId zone(Scope place) {
-        return TimeFormatter.zoneOrUtc(state.calendars().at(place).zone().zone());
+        ZoneOffsets offsets = place.equals(Scope.ALL)
+                ? state.calendars().accountZone()
+                : state.calendars().at(place).zone();
+        return TimeFormatter.zoneOrUtc(offsets.zone());
     }
 }

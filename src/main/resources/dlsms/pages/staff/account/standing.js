@@ -84,6 +84,8 @@ function blockNotice(user) {
  */
 export function blockFields(user, hasReservations) {
   const wasBlocked = Boolean(user.blocked);
+  // A reason or an end would add a block by staff, which no import lifts.
+  const isImported = wasBlocked && Boolean(user.block_columns?.length) && !user.blocked_until_time;
   const oldEnd = user.blocked_until_time ? isoDate(parseTime(user.blocked_until_time)) : '';
   const oldReason = user.block_reason ?? '';
   const endOptions = { type: 'date', least: isoDate(new Date(+libraryNow() + dayMillis)), most: '9999-12-31' };
@@ -100,11 +102,11 @@ export function blockFields(user, hasReservations) {
     view: () => html`
       ${checkbox(say('staff.block'), 'blocked', isBlocked, toggle)}
       ${
-        isBlocked && wasBlocked
+        isBlocked && wasBlocked && !isImported
           ? field(say('staff.block-reason-label'), 'block_reason', oldReason, { isNeeded: Boolean(oldReason) })
           : nothing
       }
-      ${isBlocked ? field(say('staff.block-end'), 'block_end', oldEnd, endOptions) : nothing}
+      ${isBlocked && !isImported ? field(say('staff.block-end'), 'block_end', oldEnd, endOptions) : nothing}
       ${
         isBlocked && !wasBlocked && hasReservations()
           ? html`<fieldset><legend>${say('staff.block-reservations')}</legend>
@@ -120,7 +122,7 @@ export function blockFields(user, hasReservations) {
         return wasBlocked ? { blocked: false } : {};
       }
       const newEnd = end ? toInstant(end, '00:00').toISOString() : undefined;
-      return wasBlocked && end === oldEnd && reason === oldReason
+      return isImported || (wasBlocked && end === oldEnd && reason === oldReason)
         ? {}
         : {
             blocked: true,

@@ -106,7 +106,7 @@ class BlockTermsTest {
     void studentWhoHasLeftStaysBlockedAfterTheEnd(boolean isImportedFirst) {
         String id = campus.library.state.user(campus.ann.id()).orElseThrow().studentId();
         var row = new LibraryCommand.UserRow(
-                id, UserChange.NONE, "", new TreeMap<>(Map.of(BlockCause.STATUS, true)), ImportedDates.NONE);
+                id, UserChange.NONE, "", new TreeMap<>(Map.of(BlockCause.STATUS, true)), ImportedDates.NONE, false);
         List<Runnable> steps = List.of(
                 () -> campus.library.does(new LibraryCommand.ImportUsers(List.of(row), 0)),
                 () -> changeAnn(block(Optional.of(campus.at("12:00")), false), "Noise"));
@@ -206,7 +206,7 @@ class BlockTermsTest {
         String id = campus.library.state.user(campus.ann.id()).orElseThrow().studentId();
         var blocks = new TreeMap<>(Map.of(BlockCause.BLOCKED_UNTIL, true, BlockCause.VALID_UNTIL, false));
         var dates = new ImportedDates(Optional.of(campus.at(validUntil)), Optional.of(campus.at(blockedUntil)));
-        var row = new LibraryCommand.UserRow(id, UserChange.NONE, "", blocks, dates);
+        var row = new LibraryCommand.UserRow(id, UserChange.NONE, "", blocks, dates, false);
         campus.library.does(new LibraryCommand.ImportUsers(List.of(row), 0));
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
@@ -110,7 +111,48 @@ class BlocksAndCardsOverHttpTest {
                 C,Cy,no,active,2999-01-01
                 """);
 
-        assertThat(blocks("A", "B", "C")).containsExactly(true, true, false);
+        assertThat(blocks("A", "B", "C")).containsOnly(true);
+    }
+
+    @Test
+    void noInAnExportLiftsEveryImportedBlock() {
+        imports("student_id,name,status\nA,Ana,withdrawn\n");
+
+        imports(exportedPeople().replace(",yes,", ",no,"));
+
+        assertThat(blocks("A")).containsOnly(false);
+    }
+
+    @Test
+    void datesBeginAtLocalMidnightIfOnlyABranchHasATimeZone() {
+        staff.ok("POST /v1/seats:import", "{'file':'" + encode("branch,area,label\nMain,Hall,H1\n") + "'}");
+        staff.ok("POST /v1/openingHours:set", "{'branch':'Main','time_zone':'Pacific/Honolulu'}");
+        ZoneId zone = ZoneId.of("Pacific/Honolulu");
+        LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), zone);
+
+        imports("student_id,name,valid_until,blocked_until\nA,Ana,%s,\nB,Bo,,%s\n"
+                .formatted(today.plusDays(1), today.plusDays(2)));
+
+        String midnight = today.plusDays(2).atStartOfDay(zone).toInstant().toString();
+        assertThat(user("A").get("valid_until_time").getAsString()).isEqualTo(midnight);
+        assertThat(user("B").get("imported_block_end_time").getAsString()).isEqualTo(midnight);
+    }
+
+    @Test
+    void onlyARowThatConfirmsTheMembershipCancelsALeaversExpiry() {
+        imports("student_id,name\nA,Ana\nB,Bo\nC,Cy\n");
+        List<String> ids = List.of("A", "B", "C");
+        ids.forEach(id -> staff.ok("POST /v1/users:end", "{'user_ids':[%s],'days':30}".formatted(user(id).get("id"))));
+
+        imports(exportedPeople());
+        JsonObject report = imports("student_id,status,valid_until\nA,withdrawn,\nB,,2001-01-01\nC,active,\n");
+
+        assertThat(ids).map(id -> user(id).has("end_time")).containsExactly(true, true, false);
+        assertThat(report.getAsJsonArray("rows").get(2).toString()).contains("is no longer a leaver");
+    }
+
+    private String exportedPeople() {
+        return staff.send("GET /v1/users:export?format=CSV", "").body();
     }
 
     private static String noonOf(LocalDate day) {
@@ -134,7 +176,8 @@ class BlocksAndCardsOverHttpTest {
         assertThat(blocks("A", "B", "C")).containsOnly(true);
         imports("student_id,status\nA,active\nB,active\nC,active\n");
         assertThat(blocks("A", "B", "C")).containsExactly(false, true, true);
-        assertThat(imports("student_id,status\nB,withdrawn\n").toString()).contains("now by [status, blocked_until]");
+        assertThat(imports("student_id,status\nB,withdrawn\n").toString())
+                .contains("now because of status and blocked_until");
         imports("student_id,status\nB,active\n");
         imports("student_id,blocked\nB,yes\nC,no\n");
         imports("student_id,blocked_until\nB,\n");
@@ -188,8 +231,7 @@ class BlocksAndCardsOverHttpTest {
         List<String> ids = List.of("A", "B", "C", "D", "E", "F", "G", "H");
         List<JsonObject> before = ids.stream().map(this::user).toList();
 
-        JsonObject report =
-                imports(staff.send("GET /v1/users:export?format=CSV", "").body());
+        JsonObject report = imports(exportedPeople());
 
         assertThat(List.of("problems", "conflicts", "rows"))
                 .allSatisfy(list -> assertThat(report.getAsJsonArray(list)).isEmpty());
