@@ -30,7 +30,7 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # the tests build the newest release from its commit
+          fetch-depth: 0 # the tests build the previous release from its commit
           persist-credentials: false
       - uses: actions/setup-java@v6
         with:

@@ -1,7 +1,11 @@
 # shellcheck shell=bash disable=SC2154
-# For the checks that upgrade from the previous release, which is the last one in ReleasedVersion.java.
+# For the checks that upgrade from the previous release, which is PREVIOUS in ReleasedVersion.java.
 
-released_commit() { grep -oE '\b[0-9a-f]{40}\b' "$home/src/test/java/dlsms/process/ReleasedVersion.java" | tail -1; }
+released_commit() {
+  local versions=$home/src/test/java/dlsms/process/ReleasedVersion.java name
+  name=$(sed -n 's/.* PREVIOUS = \([A-Z_]*\);$/\1/p' "$versions")
+  grep -F " $name(\"" "$versions" | grep -oE '\b[0-9a-f]{40}\b'
+}
 
 # extract_released FOLDER [PATH...]: copies the files of the previous release into the folder.
 extract_released() {

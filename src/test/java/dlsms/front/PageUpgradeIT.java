@@ -91,7 +91,7 @@ class PageUpgradeIT {
 
     @Test
     void oldAndNewPagesReserveOnOldAndNewNodes() {
-        Path released = ReleasedVersion.NEWEST.home();
+        Path released = ReleasedVersion.PREVIOUS.home();
         try (var cluster = RealCluster.prepare("PageUpgradeIT", 3, List.of("--sample-data"))) {
             List.copyOf(cluster.nodes()).forEach(node -> cluster.switchVersion(node, released));
             cluster.startAll();

@@ -50,7 +50,7 @@ class ReleasedClientsIT {
 
     @Test
     void examplesOfThePreviousReleasePass() throws Exception {
-        prepareExamples(ReleasedVersion.NEWEST.home());
+        prepareExamples(ReleasedVersion.PREVIOUS.home());
 
         Tool.Result result = runExamplesOnNode();
 

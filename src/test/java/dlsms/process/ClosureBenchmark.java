@@ -36,7 +36,7 @@ class ClosureBenchmark {
     void measure(boolean isReleased, int closedSeats, @TempDir Path folder) {
         try (var planned = RealCluster.prepare("ClosureBenchmark", 1, List.of())) {
             RealNode.NodePlan plan = planned.node(0).plan();
-            var node = new RealNode(isReleased ? plan.from(ReleasedVersion.NEWEST.home()) : plan);
+            var node = new RealNode(isReleased ? plan.from(ReleasedVersion.PREVIOUS.home()) : plan);
             try (var cluster = RealCluster.of(folder, List.of(node), false).startAll()) {
                 measure(new LargeLibrary(node, cluster.operatorToken()), isReleased, closedSeats);
             }

@@ -31,9 +31,9 @@ class DefaultsUpgradeIT {
     @Test
     void everybodyCanSignInAndNothingIsDeleted() {
         try (var cluster = RealCluster.prepare("DefaultsUpgradeIT", 3, List.of())) {
-            cluster.nodes().forEach(node -> cluster.switchVersion(node, ReleasedVersion.NEWEST.home()));
+            cluster.nodes().forEach(node -> cluster.switchVersion(node, ReleasedVersion.PREVIOUS.home()));
             cluster.startAll();
-            awaitLevel(cluster, ReleasedVersion.NEWEST.level);
+            awaitLevel(cluster, ReleasedVersion.PREVIOUS.level);
             calls = OperatorCalls.ofLeader(cluster);
             addPeople();
             addHistory();

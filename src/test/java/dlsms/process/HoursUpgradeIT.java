@@ -33,9 +33,9 @@ class HoursUpgradeIT {
     @Test
     void everyPlaceHasTheSameHoursOnEachDay() {
         try (var cluster = RealCluster.prepare("HoursUpgradeIT", 1, List.of())) {
-            cluster.switchVersion(cluster.node(0), ReleasedVersion.NEWEST.home());
+            cluster.switchVersion(cluster.node(0), ReleasedVersion.PREVIOUS.home());
             cluster.startAll();
-            awaitLevel(cluster, ReleasedVersion.NEWEST.level);
+            awaitLevel(cluster, ReleasedVersion.PREVIOUS.level);
             calls = OperatorCalls.ofLeader(cluster);
             setHours();
             Map<String, JsonElement> before = openPeriods();

@@ -14,10 +14,15 @@ public enum ReleasedVersion {
     FOURTH("f5eb84ee56aebae2c39c8b97fddfcb1954c04eb5", 3),
     FIFTH("ed8f78a41fb3b4553b563fa753f37a0ef54da80f", 4),
     SIXTH("fe1f69eebda8726f9fe78bc3d53d0a9fcc6642a5", 5),
-    SEVENTH("9f65820ff767fde62c438176ffa956556e67b6c1", 6);
+    SEVENTH("9f65820ff767fde62c438176ffa956556e67b6c1", 6),
+    EIGHTH("11169544b67991f008f65d833edaa511f94ec802", 7);
 
-    /** The only version that {@code bin/check --all} builds. Tests that need another belong to the release tier. */
-    public static final ReleasedVersion NEWEST = values()[values().length - 1];
+    /**
+     * The release at {@code Level.OLDEST}, from which a cluster upgrades node by node. It is the only one that
+     * {@code bin/check --all} builds, so tests that need another belong to the release tier. The installation checks
+     * read this line, in {@code released.sh}.
+     */
+    public static final ReleasedVersion PREVIOUS = SEVENTH;
 
     private static final Map<ReleasedVersion, Optional<Path>> HOMES = new ConcurrentHashMap<>();
 

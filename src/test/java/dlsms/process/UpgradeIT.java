@@ -28,7 +28,7 @@ class UpgradeIT {
     @Test
     @Tier.All
     void fiveNodesAreUpgradedUnderLoadAndThenAnEmptyNodeJoins() {
-        Path released = ReleasedVersion.NEWEST.home();
+        Path released = ReleasedVersion.PREVIOUS.home();
         try (var cluster = RealCluster.prepare("UpgradeIT", 5, List.of("--sample-data"))) {
             start(cluster, released);
             try {
@@ -48,7 +48,7 @@ class UpgradeIT {
     @Test
     @Tier.Release
     void upgradeCanBeRolledBackUntilTheLevelRises() {
-        Path released = ReleasedVersion.NEWEST.home();
+        Path released = ReleasedVersion.PREVIOUS.home();
         try (var postgres = RealPostgres.start("UpgradeIT");
                 var cluster = RealCluster.prepare("UpgradeIT", 5, options(postgres))) {
             start(cluster, released);
@@ -73,7 +73,7 @@ class UpgradeIT {
     private static void start(RealCluster cluster, Path released) {
         cluster.nodes().forEach(node -> cluster.switchVersion(node, released));
         cluster.startAll();
-        awaitLevel(cluster, ReleasedVersion.NEWEST.level);
+        awaitLevel(cluster, ReleasedVersion.PREVIOUS.level);
     }
 
     /** Upgrades one node and rolls it back, and then upgrades all nodes. */
@@ -150,7 +150,7 @@ class UpgradeIT {
                             .allSatisfy(status ->
                                     assertThat(status.getUpgradeHeld()).isTrue())
                             .allSatisfy(
-                                    status -> assertThat(status.getLevel()).isEqualTo(ReleasedVersion.NEWEST.level)));
+                                    status -> assertThat(status.getLevel()).isEqualTo(ReleasedVersion.PREVIOUS.level)));
             eraseWhileHeld(cluster);
             FilledLoans.fill(cluster, "held");
             for (int node = 0; node < 4; node++) {

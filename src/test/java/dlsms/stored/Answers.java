@@ -75,7 +75,11 @@ final class Answers {
             5,
             List.of("/v1/messageDefaults", "/v1/seatFeatures", "/v1/roomTimes"),
             6,
-            List.of("/v1/publicNotices"));
+            List.of("/v1/publicNotices"),
+            7,
+            List.of(
+                    "/v1/branches/Main/report?first_day=2026-03-09&last_day=2026-03-11",
+                    "/v1/branches/Main/seatsToClear"));
 
     /** The paths to read under each account, by the first level that has them. */
     private static final Map<Integer, List<String>> USER_PATHS = Map.of(
@@ -115,6 +119,9 @@ final class Answers {
         }
         if (level >= 4) {
             answers.addPicture();
+        }
+        if (level >= 7) {
+            answers.ask("/v1/seats/" + issued.get("broken-seat") + "/report");
         }
         answers.values.keySet().removeIf(VOLATILE.asMatchPredicate());
         return answers.values;

@@ -42,7 +42,7 @@ final class ExpectedChanges {
         CHANGES.stream()
                 .filter(change -> recording.level() <= change.lastLevel())
                 .forEach(change -> values.keySet().removeIf(key -> key.matches(change.keyPattern())));
-        if (recording.level() >= 1) { // level 0 could not rename places
+        if (recording.level() >= 1 && recording.level() <= 6) { // level 0 could not rename places
             values.replaceAll((key, value) ->
                     key.matches(".*:export.*\\.(branch|area)") ? NAMES_BY_ID.getOrDefault(value, value) : value);
         }

@@ -65,7 +65,9 @@ public record FolderContent(int level, long appliedIndex, int unappliedReservati
             new Kind(3, META, "draw-result/"),
             new Kind(3, META, "own-texts/"),
             new Kind(4, META, "calendar-change/"),
-            new Kind(4, META, "~picture/"));
+            new Kind(4, META, "~picture/"),
+            new Kind(7, PAST, "v"), // earlier seats and opening hours
+            new Kind(7, META, "emailed-entry/"));
 
     /** Reads the folder without changing it. */
     public static FolderContent of(Path data) {

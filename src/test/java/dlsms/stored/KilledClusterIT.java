@@ -26,18 +26,18 @@ class KilledClusterIT {
 
     @Test
     @Tier.All
-    void clusterOfTheNewestReleaseKeepsEveryAcknowledgedWrite() {
-        assertOpens(ReleasedVersion.NEWEST);
+    void clusterOfThePreviousReleaseKeepsEveryAcknowledgedWrite() {
+        assertOpens(ReleasedVersion.PREVIOUS);
     }
 
-    static Stream<ReleasedVersion> olderReleases() {
-        return Stream.of(ReleasedVersion.values()).filter(version -> version != ReleasedVersion.NEWEST);
+    static Stream<ReleasedVersion> otherReleases() {
+        return Stream.of(ReleasedVersion.values()).filter(version -> version != ReleasedVersion.PREVIOUS);
     }
 
     @ParameterizedTest
-    @MethodSource("olderReleases")
+    @MethodSource("otherReleases")
     @Tier.Release
-    void convertedClusterOfAnOlderReleaseKeepsEveryAcknowledgedWrite(ReleasedVersion version) {
+    void clusterOfAnotherReleaseKeepsEveryAcknowledgedWrite(ReleasedVersion version) {
         assertOpens(version);
     }
 

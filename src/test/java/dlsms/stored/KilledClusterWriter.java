@@ -56,8 +56,10 @@ final class KilledClusterWriter {
         Path home = version.home();
         Path folder = RealCluster.newFolder("KilledCluster");
         var place = new NodeEnvironment(HOST, List.of(), new TreeMap<>(), folder, folder);
+        // From level 7, registration is off by default.
+        List<String> options = version.level >= 7 ? List.of("--passwords=everybody") : List.of();
         try (var cluster =
-                RealCluster.prepare(folder, Collections.nCopies(KilledCluster.NODES.size(), place), List.of())) {
+                RealCluster.prepare(folder, Collections.nCopies(KilledCluster.NODES.size(), place), options)) {
             cluster.nodes().forEach(node -> cluster.switchVersion(node, home));
             cluster.startAll();
             var writer = new KilledClusterWriter(cluster);

@@ -1,5 +1,6 @@
 package dlsms.stored;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 
 /**
@@ -41,6 +44,7 @@ final class LibraryContent {
     static final int LIBRARIAN = 5;
     static final int DESKS = 8;
 
+    private static final int ANNEXE_SEATS = 9;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String PICTURE =
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"400\" height=\"300\"><circle r=\"90\"/></svg>";
@@ -128,6 +132,10 @@ final class LibraryContent {
                     period(0, 16, 17));
             addDraw();
         }
+        if (level >= 7) {
+            addAnnexe();
+            addUnmetRequests();
+        }
     }
 
     void addLastDay() {
@@ -155,6 +163,9 @@ final class LibraryContent {
         }
         if (level >= 6) {
             node.call("POST /v1/publicNotices:set", "{'branch':'Main','text':'Lift broken','end_time':'%s'}", at(9, 0));
+        }
+        if (level >= 7) {
+            addLevelSeven();
         }
     }
 
@@ -243,6 +254,27 @@ final class LibraryContent {
                 user,
                 period(days, 17, 18),
                 issued.get("drawn-seat"));
+    }
+
+    /** Adds an area for the records of level 7, and a round that counts in the first day's report. */
+    private void addAnnexe() {
+        for (int number = 1; number <= ANNEXE_SEATS; number++) {
+            JsonObject seat = node.call("POST /v1/branches/Main/seats", "{'area':'Annexe','label':'N%d'}", number);
+            issued.put("annexe-" + number, text(seat, "id"));
+        }
+        node.call("PATCH /v1/seats/" + annexeSeat(1), "{'window':true}");
+        int absent = checkIn(reserve(addUser("absent"), annexeSeat(1), 0, 10, 12));
+        finishRound(absent);
+    }
+
+    /** Adds two waitlist entries that end without a seat before the last day: for a period, and for a moment. */
+    private void addUnmetRequests() {
+        int seat = annexeSeat(2);
+        reserve(addUser("holder"), seat, 2, 18, 20);
+        String entry = "{'user':'%d','seat_id':%d,'desired_time':'%s'%s}";
+        String end = ",'desired_end_time':'%s'".formatted(at(2, 20));
+        node.call("POST /v1/waitlist", entry, addUser("waits-for-period"), seat, at(2, 18), end);
+        node.call("POST /v1/waitlist", entry, addUser("waits-for-moment"), seat, at(2, 18), "");
     }
 
     private void addReceivers() {
@@ -355,6 +387,127 @@ final class LibraryContent {
         node.call("POST /v1/seatFeatures/own_dock", "{'name':'Docking station','names':{'de':'Dockingstation'}}");
         node.call("PATCH /v1/seats/1", "{'own_features':{'own_dock':true}}");
         node.call("PATCH /v1/branches/Main", "{'public_room_times':true}");
+    }
+
+    private void addLevelSeven() {
+        // These stays end while the other records are added.
+        List<Integer> absentUsers = List.of(addUser("cleared"), addUser("not-cleared"));
+        Instant end = node.now().plusSeconds(45);
+        finishRound(
+                checkIn(reserve(absentUsers.getFirst(), annexeSeat(3), at(0, 10), end)),
+                checkIn(reserve(absentUsers.getLast(), annexeSeat(4), at(0, 10), end)));
+
+        addGroupsAndBlocks();
+        addOwnedKey();
+        addReservationDetails();
+        addLoanDetails();
+        node.call("PATCH /v1/settings?update_mask=keepNamesDays", "{}"); // keeps names forever
+        changeAnnexe();
+
+        absentUsers.forEach(user -> awaitReservation(user, "COMPLETED"));
+        node.call("POST /v1/seats/" + annexeSeat(3) + ":clear", "{}");
+    }
+
+    private void finishRound(int... emptyReservations) {
+        Instant now = node.now();
+        String emptySeats = IntStream.of(emptyReservations)
+                .mapToObj(id -> "{'reservation_id':%d,'seen_time':'%s'}".formatted(id, now))
+                .collect(Collectors.joining(","));
+        node.call(
+                "POST /v1/branches/Main/rounds",
+                "{'area':'Annexe','start_time':'%s','seat_count':%d,'checked_in_count':3,'unreserved_count':2,"
+                        + "'empty_seats':[%s]}",
+                now,
+                ANNEXE_SEATS,
+                emptySeats);
+    }
+
+    private void addGroupsAndBlocks() {
+        node.call("PATCH /v1/users/" + BEN, "{'groups':['law','doctoral']}"); // his former group is doctoral
+        node.call(
+                "PATCH /v1/users/" + addUser("blocked-until"),
+                "{'blocked':true,'reason':'Noise','blocked_until_time':'%s'}",
+                at(14, 0));
+        importUsers(node, """
+                student_id,name,group,status,valid_until,blocked_until
+                imported,Imported,physics,active,%s,
+                withdrawn,Withdrawn,physics,withdrawn,,
+                barred,Barred,physics,active,,%s
+                """.formatted(today.plusDays(100), today.plusDays(10)));
+        node.call("PATCH /v1/users/student:imported", "{'groups':['physics','tutors']}");
+        String registration = "{'student_id':'self-registered','name':'Registered','password':'%s'}";
+        node.callWith("", "POST /v1/users:register", registration, PASSWORD);
+    }
+
+    static JsonObject importUsers(LibraryNode node, String table) {
+        JsonObject report = node.call("POST /v1/users:import", "{'file':'%s'}", base64(table));
+        assertThat(report.get("done").getAsBoolean()).as("%s", report).isTrue();
+        return report;
+    }
+
+    private void addOwnedKey() {
+        node.call("POST /v1/apiKeys", "{'name':'adopted','role':'STAFF','days':90}");
+        node.call("POST /v1/users", "{'student_id':'key-owner','name':'Owner','password':'%s'}", PASSWORD);
+        String session = text(node.signInWithNewApp("key-owner", PASSWORD), "token");
+        node.callWith(session, "POST /v1/users/student:api:adopted:adoptKeys", "{}");
+    }
+
+    private void addReservationDetails() {
+        // Dana has an address, so she is emailed the calendar entry.
+        node.call(
+                "POST /v1/reservations:any",
+                "{'user':'%d',%s,'reason':'Exam','preferences':[{'branch':'Main','area':'Annexe',"
+                        + "'features':['window']}]}",
+                DANA,
+                period(8, 10, 12));
+        int moved = reserve(addUser("moves"), annexeSeat(1), 9, 10, 12);
+        node.callWith(signIn("moves"), "POST /v1/reservations/" + moved + ":move", "{'seat_id':%d}", annexeSeat(2));
+
+        issued.put("broken-seat", "" + annexeSeat(5));
+        int reported = checkIn(reserve(addUser("reports"), annexeSeat(5), 0, 10, 14));
+        node.callWith(
+                signIn("reports"),
+                "POST /v1/reservations/" + reported + ":reportProblem",
+                "{'kind':'BROKEN','description':'The chair wobbles'}");
+    }
+
+    private void addLoanDetails() {
+        int desk = addLoanPlace("{'kind':'SEAT','seat_ids':[%d]}".formatted(annexeSeat(6)));
+        JsonObject loan = node.call(
+                "POST /v1/loans",
+                "{'place_id':%d,'user':'%d','first_day':'%s','last_day':'%s'}",
+                desk,
+                addUser("borrower"),
+                today,
+                today.plusDays(60));
+        node.callWith(signIn("borrower"), "POST /v1/loans/" + text(loan, "id") + ":recordUse", "{}");
+        int deleted = addLoanPlace("{'kind':'LOCKER','area':'Lockers','labels':'L4'}");
+        node.call("DELETE /v1/loanPlaces/" + deleted, "");
+        issued.put("deleted-place", "" + deleted);
+    }
+
+    private int addLoanPlace(String body) {
+        node.call("POST /v1/branches/Main/loanPlaces", body);
+        return node.call("GET /v1/branches/Main/loanPlaces", "").getAsJsonArray("places").asList().stream()
+                .mapToInt(place -> place.getAsJsonObject().get("id").getAsInt())
+                .max()
+                .orElseThrow();
+    }
+
+    /** Changes what the reports of the past days depend on. */
+    private void changeAnnexe() {
+        String closure = "{'closed':true,'reason':'Leak','closing':{'start_time':'%s'}}";
+        node.call("PATCH /v1/seats/" + annexeSeat(7), closure, at(1, 0));
+        node.call("PATCH /v1/seats/" + annexeSeat(8), "{'retired':true}");
+        node.call("POST /v1/branches/Main/seats", "{'area':'Annexe','label':'New'}");
+        node.call(
+                "POST /v1/openingHours:set",
+                "{'branch':'Main','area':'Annexe','week':[{'days':['MONDAY','TUESDAY','WEDNESDAY','THURSDAY',"
+                        + "'FRIDAY','SATURDAY','SUNDAY'],'opens':'09:00','closes':'18:00'}]}");
+    }
+
+    private int annexeSeat(int number) {
+        return Integer.parseInt(issued.get("annexe-" + number));
     }
 
     private int addUser(String studentId) {

@@ -130,6 +130,19 @@ final class LibraryNode implements AutoCloseable {
         return send(token, "GET /v1/sessions/current", "").statusCode();
     }
 
+    /** Sets up an authenticator app for an account that has none, and returns the new session. */
+    JsonObject signInWithNewApp(String studentId, String password) {
+        String account = "'student_id':'%s','password':'%s'".formatted(studentId, password);
+        JsonObject setup = callWith("", "POST /v1/sessions:beginSecondFactor", "{%s}", account);
+        return callWith(
+                "",
+                "POST /v1/sessions",
+                "{%s,'second_factor_setup_id':%s,'second_factor_code':'%s'}",
+                account,
+                setup.get("setup_id"),
+                authenticatorCode(setup.get("secret").getAsString()));
+    }
+
     /** Returns the code that an authenticator app with this secret shows at the node's time. */
     String authenticatorCode(String base32Secret) {
         var generator = new TimeBasedOneTimePasswordGenerator();

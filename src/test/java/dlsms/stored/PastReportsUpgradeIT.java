@@ -1,6 +1,6 @@
 package dlsms.stored;
 
-import static dlsms.process.ReleasedVersion.NEWEST;
+import static dlsms.process.ReleasedVersion.PREVIOUS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -34,9 +34,9 @@ class PastReportsUpgradeIT {
 
     @Test
     void pastReportsAreThoseThatThePreviousReleaseGave() {
-        try (var old = new LibraryNode(NEWEST.home(), UPGRADE, List.of());
+        try (var old = new LibraryNode(PREVIOUS.home(), UPGRADE, List.of());
                 var upgraded = new LibraryNode(Path.of("").toAbsolutePath(), UPGRADE.plusSeconds(3_600), List.of())) {
-            old.start(NEWEST.level);
+            old.start(PREVIOUS.level);
             furnish(old);
             List<JsonObject> reports = reports(old);
             assertThat(reports.getFirst().getAsJsonObject("summary").get("used").getAsInt())

@@ -2,7 +2,7 @@ package dlsms.stored;
 
 import static dlsms.process.ReleasedVersion.FIRST;
 import static dlsms.process.ReleasedVersion.FOURTH;
-import static dlsms.process.ReleasedVersion.NEWEST;
+import static dlsms.process.ReleasedVersion.PREVIOUS;
 import static dlsms.process.ReleasedVersion.SIXTH;
 import static dlsms.process.ReleasedVersion.THIRD;
 import static dlsms.stored.LibraryContent.ADA;
@@ -10,7 +10,9 @@ import static dlsms.stored.LibraryContent.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import dlsms.core.model.value.Level;
 import dlsms.process.ReleasedVersion;
 import dlsms.process.Tool;
@@ -46,26 +48,26 @@ class StoredLibraryIT {
 
     @Test
     @Tier.All
-    void folderOfTheNewestReleaseOpensWithEqualValues() throws GeneralSecurityException {
-        folderOpensWithEqualValues(() -> StoredLibrary.of(NEWEST));
+    void folderOfThePreviousReleaseOpensWithEqualValues() throws GeneralSecurityException {
+        folderOpensWithEqualValues(() -> StoredLibrary.of(PREVIOUS));
     }
 
     @Test
     @Tier.All
-    void backupOfTheNewestReleaseOpensWithEqualValues() throws GeneralSecurityException {
-        backupOpensWithEqualValues(() -> StoredLibrary.of(NEWEST));
+    void backupOfThePreviousReleaseOpensWithEqualValues() throws GeneralSecurityException {
+        backupOpensWithEqualValues(() -> StoredLibrary.of(PREVIOUS));
     }
 
-    static Stream<Named<Supplier<StoredLibrary>>> olderLibraries() {
+    static Stream<Named<Supplier<StoredLibrary>>> otherLibraries() {
         Stream<Named<Supplier<StoredLibrary>>> founded = Stream.of(ReleasedVersion.values())
-                .filter(version -> version != NEWEST)
+                .filter(version -> version != PREVIOUS)
                 .map(version -> Named.of("level " + version.level, () -> StoredLibrary.of(version)));
         Supplier<StoredLibrary> upgraded = () -> StoredLibrary.upgradedThrough(List.of(FIRST, THIRD, FOURTH, SIXTH));
         return Stream.concat(founded, Stream.of(Named.of("upgraded through levels 0, 2, 3 and 5", upgraded)));
     }
 
     @ParameterizedTest
-    @MethodSource("olderLibraries")
+    @MethodSource("otherLibraries")
     @Tier.Release
     void folderOpensWithEqualValues(Supplier<StoredLibrary> fixture) throws GeneralSecurityException {
         StoredLibrary library = fixture.get();
@@ -76,6 +78,7 @@ class StoredLibraryIT {
             assertEqualValues(node, recording, ExpectedChanges.afterUpgrade(recording));
             assertThat(node.sessionStatus(recording.issued().get("session"))).isEqualTo(200);
             assertCredentialsWork(node, recording);
+            assertWritesUseHiddenValues(node, recording);
             node.stop();
             assertThat(FolderContent.missingKinds(node.data(), recording.level()))
                     .isEmpty();
@@ -83,7 +86,7 @@ class StoredLibraryIT {
     }
 
     @ParameterizedTest
-    @MethodSource("olderLibraries")
+    @MethodSource("otherLibraries")
     @Tier.Release
     void backupOpensWithEqualValues(Supplier<StoredLibrary> fixture) throws GeneralSecurityException {
         StoredLibrary library = fixture.get();
@@ -97,6 +100,7 @@ class StoredLibraryIT {
             assertEqualValues(node, recording, ExpectedChanges.afterRestore(recording));
             assertThat(node.sessionStatus(recording.issued().get("session"))).isEqualTo(401);
             assertCredentialsWork(node, recording);
+            assertWritesUseHiddenValues(node, recording);
         }
     }
 
@@ -119,23 +123,41 @@ class StoredLibraryIT {
         assertThat(differences).isEmpty();
     }
 
-    private static void signInWithNewApp(LibraryNode node, String studentId) {
-        String account = "'student_id':'%s','password':'%s'".formatted(studentId, PASSWORD);
-        JsonObject setup = node.callWith("", "POST /v1/sessions:beginSecondFactor", "{%s}", account);
-        node.callWith(
-                "",
-                "POST /v1/sessions",
-                "{%s,'second_factor_setup_id':%s,'second_factor_code':'%s'}",
-                account,
-                setup.get("setup_id"),
-                node.authenticatorCode(setup.get("secret").getAsString()));
+    /** Checks the stored values that no answer shows, through their effect on later writes. */
+    private static void assertWritesUseHiddenValues(LibraryNode node, Recording recording) {
+        if (recording.level() < 7) {
+            return;
+        }
+        node.call("POST /v1/branches/Main/loanPlaces", "{'kind':'LOCKER','area':'Lockers','labels':'L9'}");
+        String deletedPlace = recording.issued().get("deleted-place");
+        assertThat(node.call("GET /v1/branches/Main/loanPlaces", "").getAsJsonArray("places"))
+                .as("the id of a deleted place is not reused")
+                .noneMatch(
+                        place -> place.getAsJsonObject().get("id").getAsString().equals(deletedPlace));
+
+        JsonObject report = LibraryContent.importUsers(node, """
+                student_id,name,group
+                imported,Imported,history
+                S2,Ben Müller,law
+                self-registered,Registered,history
+                """);
+        assertThat(report.get("ended_password_count").getAsInt())
+                .as("an import ends the passwords of self-registered accounts, even of one that has a card")
+                .isEqualTo(2);
+        assertThat(node.call("GET /v1/users/student:imported", "").getAsJsonArray("groups"))
+                .as("an import keeps the group that staff have added")
+                .map(JsonElement::getAsString)
+                .containsExactlyInAnyOrder("history", "tutors");
     }
 
     private void assertCredentialsWork(LibraryNode node, Recording recording) throws GeneralSecurityException {
         Map<String, String> issued = recording.issued();
         String signIn = "{'student_id':'%s','password':'%s'}";
         node.callWith("", "POST /v1/sessions", signIn, "S" + ADA, PASSWORD);
-        signInWithNewApp(node, "L1");
+        JsonObject librarian = node.signInWithNewApp("L1", PASSWORD);
+        if (recording.level() >= 7) {
+            assertThat(librarian.get("retention_undecided")).isIn(null, new JsonPrimitive(false));
+        }
         if (recording.level() >= 1) {
             node.callWith(issued.get("api-key"), "GET /v1/users", "");
             String redeem = "{'student_id':'with-code','code':'%s','password':'another long password'}";

@@ -79,7 +79,13 @@ final class StoredLibraryWriter {
 
     /** Runs a release on the fixture's data, and stops it cleanly. */
     private void run(ReleasedVersion version, Instant time, Consumer<LibraryNode> calls) {
-        List<String> options = version.level >= 2 ? receivers.nodeOptions(receivers.webUrl()) : List.of();
+        var options = new ArrayList<String>();
+        if (version.level >= 2) {
+            options.addAll(receivers.nodeOptions(receivers.webUrl()));
+        }
+        if (version.level >= 7) {
+            options.add("--passwords=everybody"); // registration is off by default
+        }
         try (var node = new LibraryNode(version.home(), time, options)) {
             if (Files.exists(data)) {
                 FixtureCache.copyData(data, node.data());

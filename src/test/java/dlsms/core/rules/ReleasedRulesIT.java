@@ -41,7 +41,7 @@ class ReleasedRulesIT {
 
     private static final int STEPS_MAX = 300;
     private static final int TERM_DAYS = 7;
-    private static final Level LEVEL = Level.of(ReleasedVersion.NEWEST.level).orElseThrow();
+    private static final Level LEVEL = Level.of(ReleasedVersion.PREVIOUS.level).orElseThrow();
     private static final AtomicLong COMPARED_COMMANDS = new AtomicLong();
 
     private static ClassLoader release;
@@ -168,7 +168,7 @@ class ReleasedRulesIT {
 
     private static synchronized ClassLoader release() {
         if (release == null) {
-            release = RulesOfRelease.load(ReleasedVersion.NEWEST.home());
+            release = RulesOfRelease.load(ReleasedVersion.PREVIOUS.home());
         }
         return release;
     }

@@ -6,6 +6,7 @@ import dlsms.process.ReleasedVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -26,13 +27,18 @@ class BehaviourTest {
         assertThat(Level.OLDEST.number()).isEqualTo(Level.NEWEST.number() - 1);
     }
 
+    @Test
+    void upgradesAreTestedFromTheReleaseAtTheFence() {
+        assertThat(ReleasedVersion.PREVIOUS.level).isEqualTo(Level.OLDEST.number());
+    }
+
     /** The commit that records a release still has its flags. The next version is a snapshot, and has lost them. */
     @Test
     void fenceStandsAtTheLastRelease() throws IOException {
         boolean isSnapshot =
                 SNAPSHOT_VERSION.matcher(Files.readString(Path.of("pom.xml"))).find();
 
-        assertThat(ReleasedVersion.NEWEST.level)
+        assertThat(List.of(ReleasedVersion.values()).getLast().level)
                 .isBetween(Level.OLDEST.number(), (isSnapshot ? Level.OLDEST : Level.NEWEST).number());
     }
 }
