@@ -134,9 +134,10 @@ check_restore_after_break_in() {
 
 has_gap() { [[ $(tool projection verify 2>&1) == *'audit_log: a gap'* ]]; }
 
+# Counts only this cluster's rows. PostgreSQL also keeps those of each cluster that a restore has replaced.
 activity_rows() {
   compose exec -T postgres bash -c "PGPASSWORD=\$(</run/secrets/postgres_password) psql -XqtA -h 127.0.0.1 -U dlsms \
-    -c \"SELECT count(*) FROM audit_log WHERE event = 'Reserved'\""
+    -c \"SELECT count(*) FROM audit_log JOIN public.projection USING (cluster_id) WHERE event = 'Reserved'\""
 }
 
 # Loses PostgreSQL. It runs after years have passed, when the nodes no longer have the oldest activity.
