@@ -105,11 +105,13 @@ public final class Calendars {
 
     /**
      * Returns the time zone of the dates that concern an account rather than a place: that of all branches, or else
-     * that of the first place that has one.
+     * that of the oldest settings that have one.
      */
     public ZoneOffsets accountZone() {
-        return at(calendars.keySet().stream().filter(this::hasZone).findFirst().orElse(Scope.ALL))
-                .zone();
+        return get(Scope.ALL)
+                .flatMap(OpeningHours::zone)
+                .or(() -> all().stream().flatMap(each -> each.zone().stream()).findFirst())
+                .orElse(ZoneOffsets.UTC);
     }
 
     /** Returns whether the scope has or inherits a time zone. Otherwise its calendar uses UTC. */

@@ -95,6 +95,12 @@ public final class ImportedBlocks {
                 .map(_ -> Refusal.ACCOUNT_NOT_VALID_THEN.rejected());
     }
 
+    /** Returns whether imports have said that the person no longer belongs to the university. */
+    static boolean hasLeft(User user) {
+        Set<BlockCause> causes = importedCauses(user);
+        return causes.contains(BlockCause.STATUS) || causes.contains(BlockCause.VALID_UNTIL);
+    }
+
     private static ImportedDates datesAfter(User user, LibraryCommand.UserRow row) {
         ImportedDates before = user.details().access().importedDates();
         ImportedDates imported = user.isPrivileged() ? ImportedDates.NONE : row.dates();
@@ -131,11 +137,10 @@ public final class ImportedBlocks {
 
     private static Set<BlockCause> causesAfter(User user, LibraryCommand.UserRow row) {
         Set<BlockCause> causes = importedCauses(user);
-        // In an export, the column stands for every block, and in other lists only for its own.
         row.change().blocked().ifPresent(isBlocked -> {
             if (!isBlocked) {
-                causes.removeIf(cause -> row.isExported() || cause == BlockCause.BLOCKED);
-            } else if (!row.isExported() || !user.details().isBlocked()) {
+                causes.remove(BlockCause.BLOCKED);
+            } else if (!row.isExported() || !user.details().isBlocked()) { // an export says yes for any block
                 causes.add(BlockCause.BLOCKED);
             }
         });

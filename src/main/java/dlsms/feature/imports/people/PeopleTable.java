@@ -347,10 +347,20 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
     }
 
     private Optional<String> findKeptBlock(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
-        if (!liftsBlocks || !user.details().isBlockedByStaff()) {
+        if (!liftsBlocks || !user.details().isBlocked()) {
             return Optional.empty();
         }
         LibraryCommand.UserRow row = rowOfUser.get();
+        if (!user.details().isBlockedByStaff()) {
+            List<BlockCause> kept = user.details().access().importedBlocks().stream()
+                    .filter(cause ->
+                            cause != BlockCause.BLOCKED && !row.blocks().containsKey(cause))
+                    .toList();
+            boolean exportSaysNo = row.isExported() && !row.change().blocked().orElse(true);
+            return exportSaysNo && !kept.isEmpty()
+                    ? Optional.of("stays blocked because of " + describe(kept))
+                    : Optional.empty();
+        }
         boolean wouldLift = !row.blocks().containsValue(true)
                 && !row.change().blocked().orElse(row.blocks().isEmpty());
         return wouldLift
@@ -466,9 +476,7 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         if (before.details().isBlocked()
                 && !causes.isEmpty()
                 && !causes.equals(before.details().access().importedBlocks())) {
-            return causes.stream()
-                    .map(BlockCause::label)
-                    .collect(Collectors.joining(" and ", "stays blocked, now because of ", "; "));
+            return "stays blocked, now because of " + describe(causes) + "; ";
         }
         if (!before.isSelfRegistered() || after.isSelfRegistered()) {
             return datesRemark(before.details(), after.details());
@@ -476,6 +484,10 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         return after.passwordHash().isEmpty()
                 ? "self-registered, and gets a code instead of its password; "
                 : "self-registered, and has confirmed this email address; ";
+    }
+
+    private static String describe(List<BlockCause> causes) {
+        return causes.stream().map(BlockCause::label).collect(Collectors.joining(" and "));
     }
 
     /** The export has no dates, so without this remark the report would list a change and name no difference. */

@@ -115,12 +115,13 @@ class BlocksAndCardsOverHttpTest {
     }
 
     @Test
-    void noInAnExportLiftsEveryImportedBlock() {
-        imports("student_id,name,status\nA,Ana,withdrawn\n");
+    void olderExportLeavesABlockByAnotherColumnAndSaysSo() {
+        imports("student_id,name\nA,Ana\n");
+        String export = exportedPeople();
+        imports("student_id,status\nA,withdrawn\n");
 
-        imports(exportedPeople().replace(",yes,", ",no,"));
-
-        assertThat(blocks("A")).containsOnly(false);
+        assertThat(imports(export).get("conflicts").toString()).contains("stays blocked because of status");
+        assertThat(blocks("A")).containsOnly(true);
     }
 
     @Test
@@ -146,6 +147,7 @@ class BlocksAndCardsOverHttpTest {
 
         imports(exportedPeople());
         JsonObject report = imports("student_id,status,valid_until\nA,withdrawn,\nB,,2001-01-01\nC,active,\n");
+        imports("student_id,card\nA,1\nB,2\n");
 
         assertThat(ids).map(id -> user(id).has("end_time")).containsExactly(true, true, false);
         assertThat(report.getAsJsonArray("rows").get(2).toString()).contains("is no longer a leaver");

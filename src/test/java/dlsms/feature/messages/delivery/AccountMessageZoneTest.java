@@ -20,8 +20,10 @@ class AccountMessageZoneTest {
     private final Mailbox mailbox = new Mailbox(campus);
 
     @Test
-    void usesTheZoneOfAllBranchesOrElseThatOfABranch() {
+    void usesTheZoneOfAllBranchesOrElseTheFirstOneSet() {
         setZone(new Scope("Main", ""), "Asia/Tokyo");
+        campus.addSeat("Abroad", "Hall");
+        setZone(new Scope("Abroad", ""), "Asia/Dubai");
         assertThat(zoneOfBlockMessage()).isEqualTo("Asia/Tokyo");
 
         setZone(Scope.ALL, "Europe/Berlin");
