@@ -9,6 +9,7 @@ import dlsms.client.NodeAddress;
 import dlsms.process.FreePorts;
 import dlsms.server.config.NodeOption;
 import dlsms.server.config.ServerConfig;
+import dlsms.server.folder.OperatorToken;
 import dlsms.tier.Tier;
 import dlsms.wire.library.AuthServiceGrpc;
 import dlsms.wire.library.GetStatusResponse;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -126,14 +128,19 @@ class TokenRotationTest {
     }
 
     private GetStatusResponse status(int node) {
-        try (var client = client(node)) {
+        Path tokenFile = folder.resolve("n" + node).resolve(OperatorToken.FILE_NAME);
+        try (var client = new LibraryClient(settings(node).withToken(() -> Optional.of(read(tokenFile))))) {
             return client.status(client.nodes().getFirst(), false);
         }
     }
 
     private LibraryClient client(int node) {
+        return new LibraryClient(settings(node));
+    }
+
+    private ClientSettings settings(int node) {
         var address = new NodeAddress("127.0.0.1", grpcPorts.get(node));
-        return new LibraryClient(ClientSettings.of(List.of(address)).withTimeout(WITHIN));
+        return ClientSettings.of(List.of(address)).withTimeout(WITHIN);
     }
 
     private Server server(int node, String secrets) {
@@ -152,11 +159,17 @@ class TokenRotationTest {
                         "0",
                         NodeOption.SAMPLE_DATA,
                         "true",
-                        NodeOption.ALLOW_UNAUTHENTICATED,
-                        "true",
                         NodeOption.JWT_SECRET_FILE,
                         written(node, secrets)),
                 Map.of()));
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String written(int node, String secrets) {
