@@ -102,6 +102,12 @@ function label({ seat, now }) {
 }
 
 /**
+ * Adds an abbreviated caption to a label, because users of voice control say what they see.
+ * @param {string} caption @param {string} text
+ */
+export const withCaption = (caption, text) => (text.includes(caption) ? text : `${caption}: ${text}`);
+
+/**
  * @param {Shown} shownSeat
  * @param {string} name
  * @param {boolean} isChosen
@@ -113,7 +119,8 @@ const seatButton = (shownSeat, name, isChosen, isTabStop, isFirstUnplaced) => ht
     <button class=${`seat ${shownSeat.now.kind}${shownSeat.fits ? '' : ' other'}${
       shownSeat.marks ? ` ${shownSeat.marks}` : ''
     }`}
-      aria-pressed=${isChosen} tabindex=${isTabStop ? 0 : -1} aria-label=${shownSeat.label ?? label(shownSeat)}
+      aria-pressed=${isChosen} tabindex=${isTabStop ? 0 : -1}
+      aria-label=${withCaption(name, shownSeat.label ?? label(shownSeat))}
       aria-describedby=${shownSeat.fits ? nothing : 'filtered'}>${name}</button></li>`;
 
 /** Returns the display width of a text. Wide characters count as two. */

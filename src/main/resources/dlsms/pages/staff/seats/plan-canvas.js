@@ -4,7 +4,7 @@ import { html, nothing, svg } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { seatLabel, textContext } from '../../shared/domain/availability.js';
 import { apiPlanSize, planBackground } from '../../shared/ui/plan-picture.js';
-import { shortNames } from '../../shared/ui/seat-plan.js';
+import { shortNames, withCaption } from '../../shared/ui/seat-plan.js';
 import { desk, show } from '../common/desk.js';
 import { reportLabel } from '../common/seat-report.js';
 import { isDragging, onKeyDown, onPointerDown } from './plan-moves.js';
@@ -123,7 +123,7 @@ function itemPicture(draft, item, { caption, labelSize, overlaps }) {
   return svg`
     <g class="item ${kind.toLowerCase()} ${overlaps ? 'overlapping' : ''} ${report && 'reported'}" data-key=${id}
         role="button" tabindex="0" aria-pressed=${isChosen}
-        aria-label=${positionText(report ? `${name}, ${report}` : name, item, draft.cell)}
+        aria-label=${withCaption(caption, positionText(report ? `${name}, ${report}` : name, item, draft.cell))}
         transform="translate(${item.x} ${item.y})">
       ${outline(width, height, draft.cell)}
       <text x=${left} y=${top} font-size=${kind === 'SEAT' ? labelSize : draft.cell * 0.36}>${caption}</text>
