@@ -8,6 +8,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,8 @@ class StaffDemandReportsTest {
 
     @Test
     void pageSaysWhetherItWasFullAndWhoGotNoSeat() {
+        // The branch must open after the browser's day, which is an hour ahead of UTC.
+        node.testNode.clock.advance(Duration.ofDays(1));
         var scenario = new DemandScenario(node);
         LocalDate monday = scenario.lane.firstDay.plusDays(scenario.monday);
         Librarian.signIn(node, browser);
