@@ -62,7 +62,7 @@ public final class OutboxSearch {
                 appliedIndex, query.before().map(AuditQuery.RowPosition::index).orElse(appliedIndex));
         long lastIndex = lastIndexBefore(query.until(), lastDroppedIndex, newestIndex);
         return query.user()
-                .map(user -> readMentions(user, lastIndex))
+                .map(user -> readMentions(user, lastIndexBefore(query.from(), lastDroppedIndex, lastIndex), lastIndex))
                 .orElseGet(() -> readNewestFirst(lastDroppedIndex, lastIndex))
                 .takeWhile(entry -> !entry.stamp().isBefore(query.from()))
                 .flatMap(entry -> matchingRows(entry, query, isErased).reversed().stream())
@@ -72,17 +72,17 @@ public final class OutboxSearch {
 
     /** Returns the newest audit rows about a user. */
     public PersonalAuditRow.Rows findByUser(UserId user, int rowsMax) {
-        List<PersonalAuditRow> rows = readMentions(user.value(), Long.MAX_VALUE)
+        List<PersonalAuditRow> rows = readMentions(user.value(), 0, Long.MAX_VALUE)
                 .flatMap(entry -> PersonalAuditRow.of(entry, user).reversed().stream())
                 .limit(rowsMax + 1L)
                 .toList();
         return PersonalAuditRow.Rows.of(rows, rowsMax);
     }
 
-    /** Returns the entries up to {@code lastIndex} that may be about the user, newest first. They are read lazily. */
-    private Stream<OutboxEntry> readMentions(int user, long lastIndex) {
-        return userIndex.find(user).stream()
-                .filter(index -> index <= lastIndex)
+    /** Returns the entries of a range that may be about the user, newest first. They are read lazily. */
+    private Stream<OutboxEntry> readMentions(int user, long afterIndex, long lastIndex) {
+        return userIndex
+                .find(user, afterIndex, lastIndex)
                 .flatMap(index ->
                         firstEntryAfter(index - 1)
                                 .filter(entry -> entry.position().index() == index)

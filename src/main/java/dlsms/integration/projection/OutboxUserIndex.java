@@ -4,76 +4,102 @@ import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
 import dlsms.core.storage.Outbox;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Knows which entries of the outbox mention a user, so that a search reads only those. Each search first adds the
- * entries that are new, so the first one reads the whole outbox. A mention takes 8 bytes. Thread-safe.
+ * Knows which entries of the outbox mention a user, so that a search reads only those. A part of the outbox is indexed
+ * when a search first reaches it. A mention takes 8 bytes. Thread-safe.
  */
 final class OutboxUserIndex {
 
-    private static final int CHUNK_ENTRIES_MAX = 2_000;
-    private static final long CHUNK_BYTES_MAX = 512 << 10;
+    private static final long CHUNK_BYTES_MAX = 128 << 10;
 
     private final Outbox outbox;
-    private final List<Chunk> chunks = new ArrayList<>();
-    private long indexedAfter;
-    private long indexedThrough;
+    private final NavigableMap<Long, Chunk> chunksByLastIndex = new TreeMap<>();
 
-    /** The mentions in consecutive entries: the user, and the entry's distance from the log index {@code last}. */
-    private record Chunk(long last, int[] users, int[] distances) {}
+    /**
+     * The mentions in the log entries {@code first} to {@code last}, newest first: the user, and the entry's distance
+     * from {@code last}.
+     */
+    private record Chunk(long first, long last, int[] users, int[] distances) {
+
+        static Chunk of(long first, long last, List<OutboxEntry> entries) {
+            record Mention(int user, int distance) {}
+            List<Mention> mentions = entries.stream()
+                    .flatMap(entry -> usersOf(entry)
+                            .map(user -> new Mention(
+                                    user,
+                                    Math.toIntExact(last - entry.position().index()))))
+                    .toList();
+            return new Chunk(
+                    first,
+                    last,
+                    mentions.stream().mapToInt(Mention::user).toArray(),
+                    mentions.stream().mapToInt(Mention::distance).toArray());
+        }
+
+        Stream<Long> indexesOf(int user) {
+            return IntStream.range(0, users.length)
+                    .filter(at -> users[at] == user)
+                    .mapToObj(at -> last - distances[at]);
+        }
+    }
 
     OutboxUserIndex(Outbox outbox) {
         this.outbox = outbox;
     }
 
-    /** Returns the log indexes of the entries that have mentioned the user, newest first. Some may be deleted. */
-    synchronized List<Long> find(int user) {
-        catchUp();
-        var indexes = new ArrayList<Long>();
-        for (Chunk chunk : chunks) {
-            int[] users = chunk.users();
-            for (int at = 0; at < users.length; at++) {
-                if (users[at] == user) {
-                    indexes.add(chunk.last() - chunk.distances()[at]);
-                }
-            }
+    /**
+     * Returns the log indexes from {@code lastIndex} down to {@code afterIndex + 1} whose entries have mentioned the
+     * user. They are found lazily, and some entries may be deleted.
+     */
+    Stream<Long> find(int user, long afterIndex, long lastIndex) {
+        if (lastIndex <= afterIndex) {
+            return Stream.empty();
         }
-        return indexes.reversed();
+        // A chunk must not cover entries that are yet to be written.
+        Optional<Chunk> newest = outbox.backwardsFrom(lastIndex, 1).stream()
+                .findFirst()
+                .flatMap(entry -> chunkAt(entry.position().index(), afterIndex));
+        return Stream.iterate(
+                        newest,
+                        Optional::isPresent,
+                        chunk -> chunkAt(chunk.orElseThrow().first() - 1, afterIndex))
+                .flatMap(chunk -> chunk.orElseThrow().indexesOf(user))
+                .filter(index -> afterIndex < index && index <= lastIndex);
     }
 
-    private void catchUp() {
+    /** Returns the chunk that covers the index, or empty if that is deleted or not after {@code afterIndex}. */
+    private synchronized Optional<Chunk> chunkAt(long index, long afterIndex) {
         long completeAfter = outbox.completeAfter();
-        if (completeAfter < indexedAfter) { // a snapshot has brought an outbox that goes further back
-            chunks.clear();
-            indexedThrough = completeAfter;
+        chunksByLastIndex.headMap(completeAfter, true).clear();
+        if (index <= Math.max(afterIndex, completeAfter)) {
+            return Optional.empty();
         }
-        indexedAfter = completeAfter;
-        chunks.removeIf(chunk -> chunk.last() <= completeAfter);
-        for (List<OutboxEntry> entries = readNext(); !entries.isEmpty(); entries = readNext()) {
-            add(entries);
-        }
+        return Optional.ofNullable(chunksByLastIndex.ceilingEntry(index))
+                .map(Map.Entry::getValue)
+                .filter(chunk -> chunk.first() <= index)
+                .or(() -> Optional.of(
+                        addChunk(index, Objects.requireNonNullElse(chunksByLastIndex.lowerKey(index), completeAfter))));
     }
 
-    private List<OutboxEntry> readNext() {
-        return outbox.after(indexedThrough, CHUNK_ENTRIES_MAX, CHUNK_BYTES_MAX).entries();
-    }
-
-    private void add(List<OutboxEntry> entries) {
-        record Mention(int user, int distance) {}
-        long last = entries.getLast().position().index();
-        List<Mention> mentions = entries.stream()
-                .flatMap(entry -> usersOf(entry)
-                        .map(user -> new Mention(
-                                user, Math.toIntExact(last - entry.position().index()))))
+    private Chunk addChunk(long last, long afterIndex) {
+        List<OutboxEntry> entries = outbox.backwardsFrom(last, CHUNK_BYTES_MAX).stream()
+                .takeWhile(entry -> entry.position().index() > afterIndex)
                 .toList();
-        chunks.add(new Chunk(
-                last,
-                mentions.stream().mapToInt(Mention::user).toArray(),
-                mentions.stream().mapToInt(Mention::distance).toArray()));
-        indexedThrough = last;
+        long first = entries.isEmpty()
+                ? afterIndex + 1
+                : entries.getLast().position().index();
+        Chunk chunk = Chunk.of(first, last, entries);
+        chunksByLastIndex.put(last, chunk);
+        return chunk;
     }
 
     private static Stream<Integer> usersOf(OutboxEntry entry) {

@@ -89,18 +89,39 @@ class OutboxSearchTest {
                 .isLessThan(bytesToFind(2 * ENTRIES, ENTRIES) / 20);
     }
 
+    @Test
+    void firstSearchForAUserDoesNotReadLaterEntriesAndLaterSearchesFindTheRest() {
+        Reservation own = LibraryRecordsContract.reservation(5);
+        List<Long> mentions = List.of(2L * ENTRIES + 1, 301L, 5L);
+        mentions.reversed()
+                .forEach(index -> records.write(LibraryRecordsContract.change(
+                        index, List.of(LibraryEvent.Changed.added(Cause.RESERVED, own)))));
+        Optional<Integer> user = Optional.of(own.user().value());
+        indexesBefore(user, 2 * SMALL_ENTRIES, 50); // warm-up, to load the classes
+        search = new OutboxSearch(new Outbox(database));
+
+        assertThat(AllocatedBytes.of(() -> indexesBefore(user, 2 * SMALL_ENTRIES, 50)))
+                .isLessThan(bytesToFind(2 * ENTRIES, ENTRIES) / 20);
+        assertThat(indexesBefore(user, 400, 1)).containsExactly(301L);
+        assertThat(indexesBefore(user, Long.MAX_VALUE, 50)).isEqualTo(mentions);
+    }
+
     private List<Long> indexesBefore(long index, int rowsMax) {
+        return indexesBefore(Optional.empty(), index, rowsMax);
+    }
+
+    private List<Long> indexesBefore(Optional<Integer> user, long index, int rowsMax) {
         var before = Optional.of(new AuditQuery.RowPosition(index, 0));
         var query = new AuditQuery(
                 Instant.EPOCH,
                 Instant.MAX,
-                Optional.empty(),
+                user,
                 Optional.empty(),
                 SearchWords.NONE,
                 SearchWords.NONE,
                 before,
                 rowsMax);
-        return search.find(query, 2 * ENTRIES, user -> false).stream()
+        return search.find(query, 2 * ENTRIES + 1, _ -> false).stream()
                 .map(row -> row.position().index())
                 .toList();
     }
