@@ -10,6 +10,7 @@ import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.LoanUpdate.Step;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.value.NoticeId;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -143,7 +144,8 @@ final class LoanNotices {
     }
 
     private void notifyHolder(RecordChanges<Loan> changes) {
-        Loan loan = changes.last();
+        Loan last = changes.last();
+        Loan loan = changes.has(Cause.LOAN_WITHDRAWN) ? last.with(last.term().endedAt(entry.stamp())) : last;
         loanStep(changes)
                 .ifPresent(step -> addNotice(
                         changes.eventIndex(), new LoanUpdate(step, Optional.empty(), Optional.of(loan), loan.place())));
@@ -155,6 +157,8 @@ final class LoanNotices {
         return switch (cause) {
             case LOAN_MADE, LOAN_EXTENDED -> Optional.of(Step.valueOf(cause.name()));
             case LOAN_ENDED -> Optional.of(wasEndedVoluntarily(changes) ? Step.LOAN_GIVEN_BACK : Step.LOAN_ENDED);
+            case LOAN_WITHDRAWN -> loan.isOver(entry.stamp()) ? Optional.empty() : Optional.of(Step.LOAN_ENDED);
+            case LOAN_IMPORTED -> stepForImport(changes.first(), loan);
             case LOAN_ENDS_SOON -> loan.isOver(entry.stamp()) ? Optional.empty() : Optional.of(Step.LOAN_ENDS_SOON);
             case KEY_GIVEN -> Optional.of(loan.key().isCode() ? Step.CODE_GIVEN : Step.KEY_GIVEN);
             // For a lock with a code, these causes only mean that staff changed the code, so the holder gets no notice.
@@ -163,6 +167,18 @@ final class LoanNotices {
             case KEY_REMINDED -> Optional.of(Step.KEY_OVERDUE);
             default -> Optional.empty();
         };
+    }
+
+    /** An import notifies the holder only if it takes days that were yet to come. */
+    private Optional<Step> stepForImport(Loan before, Loan after) {
+        Instant now = entry.stamp();
+        Instant start = after.term().slot().start();
+        boolean startsLater =
+                start.isAfter(now) && start.isAfter(before.term().slot().start());
+        if (before.isOver(now) || !startsLater && !after.end().isBefore(before.end())) {
+            return Optional.empty();
+        }
+        return Optional.of(after.isOver(now) ? Step.LOAN_ENDED : Step.LOAN_MADE);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -74,10 +75,7 @@ class LoanImportsTest {
                         dated("Main Library,Basement,L2,locker,no,S2021003,{0},{9},0,,code"));
         assertThat(take(rows)).contains(DONE, SAME);
         staff.ok("POST /v1/loans/1:end", "{'reason':'Moved away'}");
-        assertThat(new JsonCalls(node, node.token(1, Role.STUDENT))
-                        .get("/v1/users/me/notices")
-                        .getAsJsonArray("notices"))
-                .hasSize(1);
+        assertThat(noticeKinds()).containsExactly("LOAN_ENDED");
     }
 
     @Test
@@ -109,6 +107,36 @@ class LoanImportsTest {
                         dated("Main Library,Basement,L1,carrel,no,S2021001,{-3},{70},0,K1,issued"),
                         dated("Main Library,Basement,L2,locker,no,S2021004,{-1},{60},0,K2,issued"),
                         "Main Library,Basement,L3,locker,no,,,,,,");
+    }
+
+    @Test
+    void holderIsNotifiedIfAnImportTakesDays() {
+        take("L1,S2021001,{-3},{60}");
+        take("L1,S2021001,{-1},{70}");
+        assertThat(noticeKinds()).as("after an import that takes no future day").isEmpty();
+
+        take("L1,S2021001,,{30}");
+        take("L1,S2021001,{5},{30}");
+        assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_MADE");
+
+        assertThat(take("L1", "remove_missing")).contains(DONE);
+        assertThat(noticeKinds()).containsExactlyInAnyOrder("LOAN_MADE", "LOAN_MADE", "LOAN_ENDED");
+    }
+
+    @Test
+    void holderIsNotifiedIfAnImportMovesTheEndIntoThePast() {
+        take("L1,S2021001,{-9},{60}");
+
+        assertThat(take("L1,S2021001,,{-2}")).contains(DONE);
+
+        assertThat(noticeKinds()).containsExactly("LOAN_ENDED");
+    }
+
+    private List<String> noticeKinds() {
+        return new JsonCalls(node, node.token(1, Role.STUDENT))
+                .get("/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
+                        .map(notice -> notice.getAsJsonObject().get("kind").getAsString())
+                        .toList();
     }
 
     @Test
