@@ -32,7 +32,7 @@ public final class OutboxSearch {
      * The number of bytes to read from disk at a time. Entries can be large: one log entry of an import has hundreds of
      * events.
      */
-    private static final long CHUNK_BYTES = 128 << 10;
+    static final long CHUNK_BYTES = 128 << 10;
 
     private final Outbox outbox;
     private final OutboxUserIndex userIndex;

@@ -14,12 +14,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Knows which entries of the outbox mention a user, so that a search reads only those. A part of the outbox is indexed
- * when a search first reaches it. A mention takes 8 bytes. Thread-safe.
+ * Maps users to the outbox entries that mention them, so that a search reads only those. A part of the outbox is
+ * indexed when a search first reaches it. A mention takes 8 bytes. Thread-safe.
  */
 final class OutboxUserIndex {
-
-    private static final long CHUNK_BYTES_MAX = 128 << 10;
 
     private final Outbox outbox;
     private final NavigableMap<Long, Chunk> chunksByLastIndex = new TreeMap<>();
@@ -76,7 +74,7 @@ final class OutboxUserIndex {
                 .filter(index -> afterIndex < index && index <= lastIndex);
     }
 
-    /** Returns the chunk that covers the index, or empty if that is deleted or not after {@code afterIndex}. */
+    /** Returns the chunk that covers the index, or empty if the entry was deleted or isn't after {@code afterIndex}. */
     private synchronized Optional<Chunk> chunkAt(long index, long afterIndex) {
         long completeAfter = outbox.completeAfter();
         chunksByLastIndex.headMap(completeAfter, true).clear();
@@ -91,7 +89,7 @@ final class OutboxUserIndex {
     }
 
     private Chunk addChunk(long last, long afterIndex) {
-        List<OutboxEntry> entries = outbox.backwardsFrom(last, CHUNK_BYTES_MAX).stream()
+        List<OutboxEntry> entries = outbox.backwardsFrom(last, OutboxSearch.CHUNK_BYTES).stream()
                 .takeWhile(entry -> entry.position().index() > afterIndex)
                 .toList();
         long first = entries.isEmpty()

@@ -90,7 +90,7 @@ class OutboxSearchTest {
     }
 
     @Test
-    void firstSearchForAUserDoesNotReadLaterEntriesAndLaterSearchesFindTheRest() {
+    void indexIsBuiltAsFarAsASearchReaches() {
         Reservation own = LibraryRecordsContract.reservation(5);
         List<Long> mentions = List.of(2L * ENTRIES + 1, 301L, 5L);
         mentions.reversed()
