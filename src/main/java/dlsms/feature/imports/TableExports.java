@@ -75,11 +75,11 @@ public record TableExports(Gateway gateway, ImportQueue queue) {
                     .toList();
             Stream<List<String>> header = records.stream()
                     .limit(1)
-                    .map(first -> table.toCells(first, calendars).stream()
+                    .map(first -> table.toExportedCells(first, calendars).stream()
                             .map(RecordTable.Cell::column)
                             .toList());
             Stream<List<String>> rows = records.stream()
-                    .map(record -> table.toCells(record, calendars).stream()
+                    .map(record -> table.toExportedCells(record, calendars).stream()
                             .map(RecordTable.Cell::text)
                             .toList());
             return Stream.concat(header, rows)::iterator;

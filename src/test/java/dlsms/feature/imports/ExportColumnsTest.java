@@ -18,7 +18,8 @@ class ExportColumnsTest {
         try (var node = WebNode.withSampleData(folder)) {
             var client = new ImportExportClient(JsonCalls.staff(node));
 
-            assertThat(header(client, "users")).isEqualTo("student_id,name,group,card,blocked,email,language,messages");
+            assertThat(header(client, "users"))
+                    .isEqualTo("student_id,name,group,card,blocked,email,language,messages,block_causes");
             assertThat(header(client, "seats"))
                     .isEqualTo("number,branch,area,label,power,monitor,closed,retired,people,plan_x,plan_y,closed_from,"
                             + "closed_until,closed_reason,window,quiet,accessible,standing,note,group_room,"

@@ -138,10 +138,10 @@ public final class ImportedBlocks {
     private static Set<BlockCause> causesAfter(User user, LibraryCommand.UserRow row) {
         Set<BlockCause> causes = importedCauses(user);
         row.change().blocked().ifPresent(isBlocked -> {
-            if (!isBlocked) {
-                causes.remove(BlockCause.BLOCKED);
-            } else if (!row.isExported() || !user.details().isBlocked()) { // an export says yes for any block
+            if (isBlocked) {
                 causes.add(BlockCause.BLOCKED);
+            } else {
+                causes.remove(BlockCause.BLOCKED);
             }
         });
         row.blocks().forEach((cause, applies) -> {

@@ -172,7 +172,7 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
 
     @Override
     public SheetFile.Table prepare(SheetFile.Table file, List<User> existing) {
-        SheetFile.Table withGroups = withWholeGroupsQuoted(file, existing);
+        SheetFile.Table withGroups = withWholeGroupsQuoted(ExportedBlocks.withoutUnedited(file, existing), existing);
         return addNewGroupRemark(withIdsAsEmail(withGroups, existing), existing);
     }
 
@@ -321,15 +321,14 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
             return new LibraryCommand.UserRow(
                     id, blocks.containsValue(true) ? change.withBlocked(Optional.of(true)) : change, "");
         }
-        // Only exports have message settings.
-        boolean isExported =
-                line.cells().containsKey(PeopleColumns.of(ProfileField.MESSAGES).name());
+        boolean isExported = ExportedBlocks.isExport(line.cells().keySet());
         return new LibraryCommand.UserRow(id, change, "", blocks, upcoming, isExported);
     }
 
     @Override
     public Optional<String> findIgnoredChange(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
-        return findKeptBlock(user, rowOfUser).or(() -> findKeptGroups(user, rowOfUser));
+        Optional<String> keptBlock = liftsBlocks ? BlockRemarks.findKeptBlock(user, rowOfUser) : Optional.empty();
+        return keptBlock.or(() -> findKeptGroups(user, rowOfUser));
     }
 
     private static Optional<String> findKeptGroups(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
@@ -344,28 +343,6 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                         .filter(kept -> !kept.isEmpty())
                         .map(kept ->
                                 Excerpt.of("stays in the groups that staff have added: " + GroupCells.format(kept)));
-    }
-
-    private Optional<String> findKeptBlock(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
-        if (!liftsBlocks || !user.details().isBlocked()) {
-            return Optional.empty();
-        }
-        LibraryCommand.UserRow row = rowOfUser.get();
-        if (!user.details().isBlockedByStaff()) {
-            List<BlockCause> kept = user.details().access().importedBlocks().stream()
-                    .filter(cause ->
-                            cause != BlockCause.BLOCKED && !row.blocks().containsKey(cause))
-                    .toList();
-            boolean exportSaysNo = row.isExported() && !row.change().blocked().orElse(true);
-            return exportSaysNo && !kept.isEmpty()
-                    ? Optional.of("stays blocked because of " + describe(kept))
-                    : Optional.empty();
-        }
-        boolean wouldLift = !row.blocks().containsValue(true)
-                && !row.change().blocked().orElse(row.blocks().isEmpty());
-        return wouldLift
-                ? Optional.of("stays blocked: only staff can lift a block that they or a release before 2.0 have set")
-                : Optional.empty();
     }
 
     private static Optional<Groups> readGroups(SheetFile.Line line, CellReader reader) {
@@ -472,31 +449,12 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
         if (before.lifecycle().endedByStaff() && !after.lifecycle().endedByStaff()) {
             return "is no longer a leaver whose account expires; ";
         }
-        List<BlockCause> causes = after.details().access().importedBlocks();
-        if (before.details().isBlocked()
-                && !causes.isEmpty()
-                && !causes.equals(before.details().access().importedBlocks())) {
-            return "stays blocked, now because of " + describe(causes) + "; ";
-        }
         if (!before.isSelfRegistered() || after.isSelfRegistered()) {
-            return datesRemark(before.details(), after.details());
+            return BlockRemarks.changeRemark(before.details(), after.details());
         }
         return after.passwordHash().isEmpty()
                 ? "self-registered, and gets a code instead of its password; "
                 : "self-registered, and has confirmed this email address; ";
-    }
-
-    private static String describe(List<BlockCause> causes) {
-        return causes.stream().map(BlockCause::label).collect(Collectors.joining(" and "));
-    }
-
-    /** The export has no dates, so without this remark the report would list a change and name no difference. */
-    private static String datesRemark(AccountDetails before, AccountDetails after) {
-        boolean haveNewDates =
-                !before.access().importedDates().equals(after.access().importedDates());
-        return haveNewDates && before.isBlocked() == after.isBlocked()
-                ? "has new dates in valid_until or blocked_until; "
-                : "";
     }
 
     @Override
@@ -574,6 +532,13 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                 new Cell(PeopleColumns.of(field).name(), details.profile().get(field))));
         AccountFlag.APPENDED.forEach(flag -> cells.add(cell(details, flag)));
         return List.copyOf(cells);
+    }
+
+    @Override
+    public List<Cell> toExportedCells(User user, Calendars calendars) {
+        var causes = new Cell(PeopleColumns.BLOCK_CAUSES.name(), ExportedBlocks.formatCauses(user.details()));
+        return Stream.concat(toCells(user, calendars).stream(), Stream.of(causes))
+                .toList();
     }
 
     private static Cell cell(AccountDetails details, AccountFlag flag) {

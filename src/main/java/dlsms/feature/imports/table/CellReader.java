@@ -285,7 +285,7 @@ public final class CellReader {
         }
     }
 
-    /** Returns when the day begins for accounts. */
+    /** Returns when the day begins in the time zone of account dates. */
     public Instant startOfDay(LocalDate day) {
         return calendars.accountZone().toInstant(day, 0);
     }

@@ -76,9 +76,9 @@ public final class PeopleColumns {
                     Preferred language, Correspondence language, Korrespondenzsprache, Bevorzugte Sprache,
                     首选语言""")).withFallbackTitles("Sprache", "语言");
 
-    static final Column MESSAGES = Column.of("messages");
+    public static final Column MESSAGES = Column.of("messages");
 
-    static final Column BLOCKED = Column.of("blocked", "Is blocked", "Gesperrt", "Sperre", "停用", "已停用");
+    public static final Column BLOCKED = Column.of("blocked", "Is blocked", "Gesperrt", "Sperre", "停用", "已停用");
 
     public static final Column VALID_UNTIL = Column.of("valid_until", "dateexpiry")
             .withProposedTitles("Expiration date", "Expiry date")
@@ -87,11 +87,14 @@ public final class PeopleColumns {
     public static final Column BLOCKED_UNTIL =
             Column.of("blocked_until", "debarred").asDates();
 
+    /** Why the account was blocked when it was exported, which shows whether {@code blocked} has been edited. */
+    public static final Column BLOCK_CAUSES = Column.of("block_causes");
+
     public static final List<Column> ALL = Stream.of(
                     Stream.of(STUDENT_ID, NAME, FIRST_NAME, LAST_NAME, GROUP, STATUS, CARD, BLOCKED),
                     ProfileField.APPENDED.stream().map(PeopleColumns::of),
                     AccountFlag.APPENDED.stream().map(PeopleColumns::of),
-                    Stream.of(VALID_UNTIL, BLOCKED_UNTIL))
+                    Stream.of(VALID_UNTIL, BLOCKED_UNTIL, BLOCK_CAUSES))
             .flatMap(Function.identity())
             .toList();
 

@@ -133,6 +133,11 @@ public interface RecordTable<W, R extends StateRecord> extends ImportTable {
      */
     List<Cell> toCells(R record, Calendars calendars);
 
+    /** Returns {@link #toCells}, followed by any cells that an export has but an import's report doesn't compare. */
+    default List<Cell> toExportedCells(R record, Calendars calendars) {
+        return toCells(record, calendars);
+    }
+
     record Cell(String column, String text) {}
 
     /** Adds the hash of a one-time code to the row. The rules decide whether the record needs it. */

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which blocks and cards an import of people may change. */
 class BlocksAndCardsOverHttpTest {
@@ -115,12 +117,60 @@ class BlocksAndCardsOverHttpTest {
     }
 
     @Test
-    void olderExportLeavesABlockByAnotherColumnAndSaysSo() {
-        imports("student_id,name\nA,Ana\n");
+    void olderExportNeitherSetsNorLiftsBlocks() {
+        imports("student_id,name,status\nA,Ana,\nB,Bo,withdrawn\nC,Cy,\nD,Di,\n");
+        staff.ok("PATCH /v1/users/student:C", "{'blocked':true}");
         String export = exportedPeople();
-        imports("student_id,status\nA,withdrawn\n");
+        imports("student_id,status,blocked\nA,,yes\nB,active,\n");
+        staff.ok("PATCH /v1/users/student:C", "{'blocked':false}");
 
-        assertThat(imports(export).get("conflicts").toString()).contains("stays blocked because of status");
+        assertThat(imports(export).toString()).contains("since the export stay as they are: A, B, C\"");
+        assertThat(blocks("A", "B", "C", "D")).containsExactly(true, false, false, false);
+    }
+
+    @Test
+    void editedCellsOfAnExportApply() {
+        imports("student_id,name,status,blocked\nA,Ana,,\nB,Bo,,yes\nC,Cy,withdrawn,\nD,Di,,\n");
+        String edited = exportedPeople()
+                .replace("Ana,,,no", "Ana,,,yes")
+                .replace("Bo,,,yes", "Bo,,,no")
+                .replace("Cy,,,yes", "Cy,,,no")
+                .replace("Di,,,no", "Di,,,yes");
+        imports("student_id,status\nD,withdrawn\n");
+
+        assertThat(imports(edited).get("conflicts").toString()).contains("stays blocked because of status");
+
+        imports("student_id,status\nD,active\n");
+        assertThat(blocks("A", "B", "C", "D")).containsExactly(true, false, true, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"messages,''", "block_causes,valid_until"})
+    void exportedYesEndsWithTheBlockThatItReports(String keptColumn, String cell) {
+        imports("student_id,name,valid_until\nA,Ana,2001-01-01\n");
+
+        imports("student_id,blocked,%s\nA,yes,%s\n".formatted(keptColumn, cell));
+        imports("student_id,valid_until\nA,2999-01-01\n");
+
+        assertThat(blocks("A")).containsOnly(false);
+    }
+
+    @Test
+    void exportWithRenewedDatesCanBeImportedTwice() {
+        imports("student_id,name,valid_until\nA,Ana,2001-01-01\n");
+        List<String> lines = exportedPeople().lines().toList();
+        String renewed = lines.getFirst() + ",valid_until\n" + lines.getLast() + ",2999-01-01\n";
+
+        imports(renewed);
+        imports(renewed);
+
+        assertThat(blocks("A")).containsOnly(false);
+    }
+
+    @Test
+    void exportedBlockAppliesToANewAccount() {
+        imports("student_id,name,blocked,block_causes\nA,Ana,yes,staff\n");
+
         assertThat(blocks("A")).containsOnly(true);
     }
 
@@ -140,7 +190,7 @@ class BlocksAndCardsOverHttpTest {
     }
 
     @Test
-    void onlyARowThatConfirmsTheMembershipCancelsALeaversExpiry() {
+    void onlyMembershipCancelsALeaversExpiry() {
         imports("student_id,name\nA,Ana\nB,Bo\nC,Cy\n");
         List<String> ids = List.of("A", "B", "C");
         ids.forEach(id -> staff.ok("POST /v1/users:end", "{'user_ids':[%s],'days':30}".formatted(user(id).get("id"))));
