@@ -17,6 +17,11 @@ test('a block is told with its end, if it has one', () => {
   assert.doesNotMatch(noticeText({ kind: 'BLOCKED', reason: '' }, {}), /again/);
 });
 
+test('the end of a loan is told with its last day', () => {
+  useZone('UTC');
+  assert.match(noticeText({ kind: 'LOAN_ENDS_SOON', end_time: '2027-05-01T00:00:00Z' }, {}), /ends on .*30.*2027/);
+});
+
 test('no notice promises what a block or another suspension can prevent', () => {
   for (const kind of ['PAUSED', 'PAUSED_HERE', 'PAUSE_LIFTED', 'UNBLOCKED', 'DRAW_STOPPED']) {
     assert.doesNotMatch(textOf(kind), /you can /i, kind);

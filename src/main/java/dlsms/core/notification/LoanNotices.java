@@ -10,7 +10,10 @@ import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.LoanUpdate.Step;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +45,7 @@ final class LoanNotices {
     private final OutboxEntry entry;
     private final SortedMap<Integer, RecordChanges<Application>> applications = new TreeMap<>();
     private final SortedMap<Integer, RecordChanges<Loan>> loans = new TreeMap<>();
+    private final SortedMap<UserId, List<RecordChanges<Loan>>> loansByHolder = new TreeMap<>();
     private final SortedMap<Integer, PersonalNotice> notices = new TreeMap<>();
 
     private LoanNotices(OutboxEntry entry) {
@@ -86,6 +90,7 @@ final class LoanNotices {
             }
         }
         collector.applications.values().forEach(collector::notifyApplicant);
+        collector.loans.values().forEach(collector::addToHolder);
         collector.loans.values().forEach(collector::notifyHolder);
         return collector.notices;
     }
@@ -143,6 +148,12 @@ final class LoanNotices {
         };
     }
 
+    private void addToHolder(RecordChanges<Loan> changes) {
+        loansByHolder
+                .computeIfAbsent(changes.last().user(), _ -> new ArrayList<>())
+                .add(changes);
+    }
+
     private void notifyHolder(RecordChanges<Loan> changes) {
         Loan last = changes.last();
         Loan loan = changes.has(Cause.LOAN_WITHDRAWN) ? last.with(last.term().endedAt(entry.stamp())) : last;
@@ -157,8 +168,8 @@ final class LoanNotices {
         return switch (cause) {
             case LOAN_MADE, LOAN_EXTENDED -> Optional.of(Step.valueOf(cause.name()));
             case LOAN_ENDED -> Optional.of(wasEndedVoluntarily(changes) ? Step.LOAN_GIVEN_BACK : Step.LOAN_ENDED);
-            case LOAN_WITHDRAWN -> loan.isOver(entry.stamp()) ? Optional.empty() : Optional.of(Step.LOAN_ENDED);
-            case LOAN_IMPORTED -> stepForImport(changes.first(), loan);
+            case LOAN_WITHDRAWN -> isLost(loan) ? Optional.of(Step.LOAN_ENDED) : Optional.empty();
+            case LOAN_IMPORTED -> stepForImport(changes);
             case LOAN_ENDS_SOON -> loan.isOver(entry.stamp()) ? Optional.empty() : Optional.of(Step.LOAN_ENDS_SOON);
             case KEY_GIVEN -> Optional.of(loan.key().isCode() ? Step.CODE_GIVEN : Step.KEY_GIVEN);
             // For a lock with a code, these causes only mean that staff changed the code, so the holder gets no notice.
@@ -169,16 +180,34 @@ final class LoanNotices {
         };
     }
 
-    /** An import notifies the holder only if it takes days that were yet to come. */
-    private Optional<Step> stepForImport(Loan before, Loan after) {
-        Instant now = entry.stamp();
-        Instant start = after.term().slot().start();
-        boolean startsLater =
-                start.isAfter(now) && start.isAfter(before.term().slot().start());
-        if (before.isOver(now) || !startsLater && !after.end().isBefore(before.end())) {
-            return Optional.empty();
+    /** An import notifies the holder only if it takes days that were yet to come, and then also of their other loans. */
+    private Optional<Step> stepForImport(RecordChanges<Loan> changes) {
+        Loan before = changes.first();
+        Loan after = changes.last();
+        if (after.isOver(entry.stamp())) {
+            return isLost(before) ? Optional.of(Step.LOAN_ENDED) : Optional.empty();
         }
-        return Optional.of(after.isOver(now) ? Step.LOAN_ENDED : Step.LOAN_MADE);
+        if (isLost(before)) {
+            return Optional.of(after.end().isBefore(before.end()) ? Step.LOAN_ENDS_SOON : Step.LOAN_MADE);
+        }
+        boolean isReplacement = loansOf(after.user(), Cause.LOAN_WITHDRAWN).anyMatch(this::isLost);
+        return isReplacement ? Optional.of(Step.LOAN_MADE) : Optional.empty();
+    }
+
+    /** Returns whether the loan had days left, and no loan that this entry imports gives them all to its holder. */
+    private boolean isLost(Loan old) {
+        Instant start = Collections.max(List.of(old.term().slot().start(), entry.stamp()));
+        return !old.isOver(entry.stamp())
+                && loansOf(old.user(), Cause.LOAN_IMPORTED)
+                        .noneMatch(loan -> loan.place() == old.place()
+                                && !loan.term().slot().start().isAfter(start)
+                                && !loan.end().isBefore(old.end()));
+    }
+
+    private Stream<Loan> loansOf(UserId user, Cause cause) {
+        return loansByHolder.get(user).stream()
+                .filter(changes -> changes.has(cause))
+                .map(RecordChanges::last);
     }
 
     /**

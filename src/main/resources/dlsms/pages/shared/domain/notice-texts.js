@@ -5,6 +5,7 @@ import {
   formatDatedPeriod,
   formatDayAndTime,
   formatFullDate,
+  formatLastDay,
   formatShortDay,
   shownDeadline,
   parseTime,
@@ -160,6 +161,7 @@ export function noticeText(notice, seatValues) {
     case 'PLACE_REPLACED':
       return say(`news.${notice.kind}`, { until }) + reasonSuffix;
     case 'LOAN_ENDS_SOON':
+      return say('news.LOAN_ENDS_SOON', { day: formatLastDay(parseTime(notice.end_time)) });
     case 'APPLICATION_WAITS':
     case 'PLACE_IMPROVED':
     case 'PLACE_LOST':

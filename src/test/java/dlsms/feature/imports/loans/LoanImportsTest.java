@@ -117,10 +117,10 @@ class LoanImportsTest {
 
         take("L1,S2021001,,{30}");
         take("L1,S2021001,{5},{30}");
-        assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_MADE");
+        assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_ENDS_SOON");
 
         assertThat(take("L1", "remove_missing")).contains(DONE);
-        assertThat(noticeKinds()).containsExactlyInAnyOrder("LOAN_MADE", "LOAN_MADE", "LOAN_ENDED");
+        assertThat(noticeKinds()).containsExactly("LOAN_ENDED", "LOAN_MADE", "LOAN_ENDS_SOON");
     }
 
     @Test
@@ -130,6 +130,17 @@ class LoanImportsTest {
         assertThat(take("L1,S2021001,,{-2}")).contains(DONE);
 
         assertThat(noticeKinds()).containsExactly("LOAN_ENDED");
+    }
+
+    @Test
+    void holderIsNotifiedOfAMoveButNotOfJoinedLoans() {
+        take("L1,S2021001,{-3},{30}\nL1,S2021001,{31},{60}");
+
+        assertThat(take("L1,S2021001,{-3},{60}", "remove_missing")).contains(DONE, "\"missing\":1");
+        assertThat(noticeKinds()).isEmpty();
+
+        assertThat(take("L2,S2021001,{-3},{60}", "remove_missing")).contains(DONE);
+        assertThat(noticeKinds()).containsExactlyInAnyOrder("LOAN_ENDED", "LOAN_MADE");
     }
 
     private List<String> noticeKinds() {
