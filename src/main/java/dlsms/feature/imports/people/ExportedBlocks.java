@@ -8,11 +8,11 @@ import static dlsms.feature.imports.table.PeopleColumns.STUDENT_ID;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.User;
-import dlsms.core.model.value.Excerpt;
 import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.MangledNumbers;
 import dlsms.integration.sheet.SheetFile;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +21,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An export reports any block as yes under {@code blocked}, whereas an imported yes sets a block without an end. So only
  * the cells that somebody has edited apply to existing accounts.
  */
 final class ExportedBlocks {
+
+    private static final String NOT_BLOCKED = "none";
+
+    private static final Set<String> CAUSE_LABELS =
+            Stream.of(BlockCause.values()).map(BlockCause::label).collect(Collectors.toUnmodifiableSet());
 
     private ExportedBlocks() {}
 
@@ -40,10 +46,15 @@ final class ExportedBlocks {
         if (details.isBlockedByStaff()) {
             causes.add(BlockCause.STAFF);
         }
-        return causes.stream().map(BlockCause::label).collect(Collectors.joining(" "));
+        return causes.isEmpty()
+                ? NOT_BLOCKED
+                : causes.stream().map(BlockCause::label).collect(Collectors.joining(" "));
     }
 
-    /** Empties the unedited cells under {@code blocked}, and names the accounts for which they are out of date. */
+    /**
+     * Empties the unedited cells under {@code blocked}. Only the rows in which such a cell is out of date keep their
+     * causes, for {@link #findWarning}.
+     */
     static SheetFile.Table withoutUnedited(SheetFile.Table file, List<User> existing) {
         if (!isExport(file.columns())) {
             return file;
@@ -51,30 +62,36 @@ final class ExportedBlocks {
         Map<String, User> usersByKey = existing.stream()
                 .collect(Collectors.toMap(
                         user -> TypedText.comparisonKey(user.studentId()), Function.identity(), (first, _) -> first));
-        Function<SheetFile.Line, Optional<User>> userOfUnedited = line -> Optional.ofNullable(
-                        usersByKey.get(TypedText.comparisonKey(MangledNumbers.repairId(line.cell(STUDENT_ID)))))
-                .filter(user -> isUnedited(line, user));
-        List<String> outdated = file.lines().stream()
-                .flatMap(line ->
-                        userOfUnedited
-                                .apply(line)
-                                .filter(user -> !says(line, user.details().isBlocked()))
-                                .stream())
-                .map(user -> Excerpt.of(user.studentId()))
-                .toList();
-        SheetFile.Table edited =
-                file.map(line -> userOfUnedited.apply(line).isPresent() ? line.with(BLOCKED, "") : line);
-        return outdated.isEmpty()
-                ? edited
-                : edited.withRemark("blocks that have begun or ended since the export stay as they are: "
-                        + SheetFile.formatList(outdated));
+        var uneditedRows = new BitSet();
+        var outdatedRows = new BitSet();
+        for (SheetFile.Line line : file.lines()) {
+            User user = usersByKey.get(TypedText.comparisonKey(MangledNumbers.repairId(line.cell(STUDENT_ID))));
+            if (user != null && isUnedited(line, user)) {
+                uneditedRows.set(line.row());
+                outdatedRows.set(line.row(), !says(line, user.details().isBlocked()));
+            }
+        }
+        return file.map(line -> uneditedRows.get(line.row()) ? line.with(BLOCKED, "") : line)
+                .map(line -> outdatedRows.get(line.row()) ? line : line.with(BLOCK_CAUSES, ""));
     }
 
-    /** Without the causes, a yes counts as unedited if it is still true. */
+    /** @param line a line of the result of {@link #withoutUnedited} */
+    static Optional<String> findWarning(SheetFile.Line line) {
+        return line.cell(BLOCK_CAUSES).isEmpty()
+                ? Optional.empty()
+                : Optional.of("'blocked' is ignored, because it has changed since the export. To apply it, empty '"
+                        + BLOCK_CAUSES.name() + "'");
+    }
+
+    /** Without the column of causes, a yes counts as unedited if it is still true. */
     private static boolean isUnedited(SheetFile.Line line, User user) {
-        return line.cells().containsKey(BLOCK_CAUSES.name())
-                ? says(line, !line.cell(BLOCK_CAUSES).isEmpty())
-                : says(line, true) && user.details().isBlocked();
+        if (!line.cells().containsKey(BLOCK_CAUSES.name())) {
+            return says(line, true) && user.details().isBlocked();
+        }
+        String causes = line.cell(BLOCK_CAUSES);
+        return causes.equals(NOT_BLOCKED)
+                ? says(line, false)
+                : says(line, true) && CAUSE_LABELS.containsAll(List.of(causes.split(" ")));
     }
 
     private static boolean says(SheetFile.Line line, boolean isBlocked) {

@@ -276,13 +276,16 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
 
     @Override
     public Optional<ImportReport.Conflict> findWarning(SheetFile.Line line) {
-        String email = line.cell(PeopleColumns.EMAIL);
-        if (Placeholders.isMissingValue(email)
-                || !PeopleColumns.repair(ProfileField.EMAIL, email).isEmpty()) {
-            return Optional.empty();
-        }
-        String text = Excerpt.of("'" + email + "' is not an email address, and is ignored");
-        return Optional.of(new ImportReport.Conflict(line.row(), Excerpt.of(line.cell(STUDENT_ID)), text, false));
+        return ExportedBlocks.findWarning(line)
+                .or(() -> findIgnoredEmail(line.cell(PeopleColumns.EMAIL)))
+                .map(text -> new ImportReport.Conflict(line.row(), Excerpt.of(line.cell(STUDENT_ID)), text, false));
+    }
+
+    private static Optional<String> findIgnoredEmail(String email) {
+        return Placeholders.isMissingValue(email)
+                        || !PeopleColumns.repair(ProfileField.EMAIL, email).isEmpty()
+                ? Optional.empty()
+                : Optional.of(Excerpt.of("'" + email + "' is not an email address, and is ignored"));
     }
 
     @Override

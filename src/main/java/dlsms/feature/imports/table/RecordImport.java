@@ -26,6 +26,7 @@ final class RecordImport<W, R extends StateRecord> implements ImportPlan {
     private final ImportJob job;
     private final RecordTable<W, R> table;
     private final SheetFile.Table file;
+    private final SheetFile.Table prepared;
     private final Calendars calendars;
     private final ValidatedRows<W, R> rows;
     private final List<ImportReport.Change> listedChanges = new ArrayList<>();
@@ -43,7 +44,7 @@ final class RecordImport<W, R extends StateRecord> implements ImportPlan {
         this.file = file;
         this.calendars = job.read(LibraryState::calendars);
         List<R> existing = job.read(table::existingRecords);
-        SheetFile.Table prepared = table.prepare(file, existing);
+        this.prepared = table.prepare(file, existing);
         this.rows = new ValidatedRows<>(table, prepared, existing, calendars, job.skippedRows());
         this.report = preview(prepared.format());
     }
@@ -99,7 +100,7 @@ final class RecordImport<W, R extends StateRecord> implements ImportPlan {
     private ImportReport.Review collectWarnings(List<R> existing) {
         List<ImportReport.Conflict> listedWarnings = new ArrayList<>();
         int count = 0;
-        for (SheetFile.Line line : file.lines()) {
+        for (SheetFile.Line line : prepared.lines()) {
             Optional<ImportReport.Conflict> warning =
                     rows.cells().isSkipped(line) ? Optional.empty() : table.findWarning(line);
             if (warning.isPresent() && ++count <= ImportReport.LISTED_MAX) {

@@ -66,7 +66,7 @@ public interface RecordTable<W, R extends StateRecord> extends ImportTable {
         return Optional.empty();
     }
 
-    /** Returns a warning if {@link #repair} discards a value of this line. */
+    /** Returns a warning if a value of this {@linkplain #prepare prepared} line is ignored. */
     default Optional<ImportReport.Conflict> findWarning(SheetFile.Line line) {
         return Optional.empty();
     }

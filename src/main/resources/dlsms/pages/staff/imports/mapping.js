@@ -75,6 +75,7 @@ const columnNames = {
   name: 'field.name',
   card: 'field.card',
   blocked: 'field.blocked',
+  block_causes: 'staff.column-block-causes',
   valid_until: 'staff.column-valid-until',
   blocked_until: 'staff.column-blocked-until',
   email: 'field.email',

@@ -124,7 +124,9 @@ class BlocksAndCardsOverHttpTest {
         imports("student_id,status,blocked\nA,,yes\nB,active,\n");
         staff.ok("PATCH /v1/users/student:C", "{'blocked':false}");
 
-        assertThat(imports(export).toString()).contains("since the export stay as they are: A, B, C\"");
+        assertThat(imports(export).getAsJsonArray("conflicts"))
+                .hasSize(3)
+                .allSatisfy(each -> assertThat(each.toString()).contains("has changed since the export"));
         assertThat(blocks("A", "B", "C", "D")).containsExactly(true, false, false, false);
     }
 
@@ -142,6 +144,16 @@ class BlocksAndCardsOverHttpTest {
 
         imports("student_id,status\nD,active\n");
         assertThat(blocks("A", "B", "C", "D")).containsExactly(true, false, true, true);
+    }
+
+    @Test
+    void blockedCellAppliesIfItsCausesAreEdited() {
+        imports("student_id,name,blocked\nA,Ana,no\nB,Bo,yes\nC,Cy,no\n");
+
+        JsonObject report = imports("student_id,blocked,block_causes\nA,yes,fines\nB,no,\nC,yes,\n");
+
+        assertThat(report.getAsJsonArray("conflicts")).isEmpty();
+        assertThat(blocks("A", "B", "C")).containsExactly(true, false, true);
     }
 
     @ParameterizedTest
