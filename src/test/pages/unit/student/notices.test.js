@@ -24,3 +24,14 @@ test('the warning of a broken seat is listed while the seat is reserved, unless 
   showSeat({ id: 1 });
   assert.deepEqual(currentNotices(), []);
 });
+
+test('only the latest end of a loan is listed', () => {
+  const april = { kind: 'LOAN_ENDS_SOON', loan_id: 3, end_time: '2999-05-01T00:00:00Z' };
+  const march = { ...april, end_time: '2999-03-16T00:00:00Z' };
+  mine.setNotices([march, april]);
+  assert.deepEqual(currentNotices(), [march]);
+
+  const ended = { kind: 'LOAN_ENDED', loan_id: 3, create_time: new Date().toISOString() };
+  mine.setNotices([ended, march, april]);
+  assert.deepEqual(currentNotices(), [ended]);
+});

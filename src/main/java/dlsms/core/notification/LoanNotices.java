@@ -13,7 +13,6 @@ import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -180,7 +179,7 @@ final class LoanNotices {
         };
     }
 
-    /** An import notifies the holder only if it takes days that were yet to come, and then also of their other loans. */
+    /** An import notifies only the holders who lose days, and then of each of their loans that it changes. */
     private Optional<Step> stepForImport(RecordChanges<Loan> changes) {
         Loan before = changes.first();
         Loan after = changes.last();
@@ -188,26 +187,26 @@ final class LoanNotices {
             return isLost(before) ? Optional.of(Step.LOAN_ENDED) : Optional.empty();
         }
         if (isLost(before)) {
-            return Optional.of(after.end().isBefore(before.end()) ? Step.LOAN_ENDS_SOON : Step.LOAN_MADE);
+            return Optional.of(startsLater(after, before) ? Step.LOAN_MADE : Step.LOAN_ENDS_SOON);
         }
-        boolean isReplacement = loansOf(after.user(), Cause.LOAN_WITHDRAWN).anyMatch(this::isLost);
+        boolean isReplacement = loansByHolder.get(after.user()).stream().anyMatch(each -> isLost(each.first()));
         return isReplacement ? Optional.of(Step.LOAN_MADE) : Optional.empty();
     }
 
     /** Returns whether the loan had days left, and no loan that this entry imports gives them all to its holder. */
     private boolean isLost(Loan old) {
-        Instant start = Collections.max(List.of(old.term().slot().start(), entry.stamp()));
         return !old.isOver(entry.stamp())
-                && loansOf(old.user(), Cause.LOAN_IMPORTED)
+                && loansByHolder.get(old.user()).stream()
+                        .filter(changes -> changes.has(Cause.LOAN_IMPORTED))
+                        .map(RecordChanges::last)
                         .noneMatch(loan -> loan.place() == old.place()
-                                && !loan.term().slot().start().isAfter(start)
+                                && !startsLater(loan, old)
                                 && !loan.end().isBefore(old.end()));
     }
 
-    private Stream<Loan> loansOf(UserId user, Cause cause) {
-        return loansByHolder.get(user).stream()
-                .filter(changes -> changes.has(cause))
-                .map(RecordChanges::last);
+    private boolean startsLater(Loan loan, Loan old) {
+        Instant start = loan.term().slot().start();
+        return start.isAfter(entry.stamp()) && start.isAfter(old.term().slot().start());
     }
 
     /**

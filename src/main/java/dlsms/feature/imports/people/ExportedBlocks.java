@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An export reports any block as yes under {@code blocked}, whereas an imported yes sets a block without an end. So only
- * the cells that somebody has edited apply to existing accounts.
+ * An export reports any block as yes under {@code blocked}, whereas an imported yes sets a block without an end. So
+ * only the cells that somebody has edited apply to existing accounts.
  */
 final class ExportedBlocks {
 

@@ -66,6 +66,9 @@ const hasApplication =
     )
       ?? true);
 
+/** The notices that replace an earlier one about a loan's end. */
+const periodKinds = ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'];
+
 /** @param {Notice} notice */
 const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.loan_id);
 
@@ -163,9 +166,10 @@ const relevanceChecks = [
   [['LOAN_MADE'], (notice, laterNotices) => isLatest(notice, laterNotices) && loanOf(notice)?.state !== 'OVER'],
   [
     ['LOAN_ENDS_SOON'],
-    (notice) =>
+    (notice, laterNotices) =>
       isInFuture(notice.end_time)
-      && loanOf(notice)?.state !== 'OVER'
+      && !laterNotices.some((each) => each.loan_id === notice.loan_id && periodKinds.includes(each.kind))
+      && (!knownLoans() || (loanOf(notice)?.state ?? 'OVER') !== 'OVER')
       && (loanOf(notice)?.last_day ?? '') <= isoDate(parseTime(notice.end_time)),
   ],
   [['KEY_LOST'], (notice) => isRecent(notice) && (loanOf(notice)?.key_state ?? 'LOST') === 'LOST'],

@@ -116,7 +116,7 @@ class LoanImportsTest {
         assertThat(noticeKinds()).as("after an import that takes no future day").isEmpty();
 
         take("L1,S2021001,,{30}");
-        take("L1,S2021001,{5},{30}");
+        take("L1,S2021001,{5},{20}");
         assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_ENDS_SOON");
 
         assertThat(take("L1", "remove_missing")).contains(DONE);
@@ -127,9 +127,9 @@ class LoanImportsTest {
     void holderIsNotifiedIfAnImportMovesTheEndIntoThePast() {
         take("L1,S2021001,{-9},{60}");
 
-        assertThat(take("L1,S2021001,,{-2}")).contains(DONE);
+        assertThat(take("L1,S2021001,,{-2}\nL2,S2021001,,{60}")).contains(DONE);
 
-        assertThat(noticeKinds()).containsExactly("LOAN_ENDED");
+        assertThat(noticeKinds()).containsExactlyInAnyOrder("LOAN_ENDED", "LOAN_MADE");
     }
 
     @Test
