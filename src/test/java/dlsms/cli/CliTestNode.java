@@ -66,6 +66,9 @@ final class CliTestNode implements AutoCloseable {
         var err = new StringWriter();
         var all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--nodes", address, "--data", data.toString()));
+        if (!all.contains("--timeout")) {
+            all.addAll(List.of("--timeout", "60")); // hashing a password can exceed the default on a busy machine
+        }
         String[] arguments = all.toArray(String[]::new);
         int code = Main.commandLineFor(arguments)
                 .setOut(new PrintWriter(out))

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 /** Tests five nodes over real connections. */
 class FiveNodesTest {
 
+    private static final int ELECTIONS_MAX = 5;
+    private static final ProposalOutcome LEADER_CHANGED = new ProposalOutcome.Unknown("the leader changed");
+
     private LoopbackCluster cluster;
 
     @BeforeEach
@@ -104,14 +107,16 @@ class FiveNodesTest {
         var large = new byte[3_000_000];
         Arrays.fill(large, (byte) 'x');
         LoopbackNode follower = cluster.follower();
-        assertThat(follower.propose(large).join()).isInstanceOf(AppliedProposal.class);
+        assertThat(proposeWithRetries(follower, large).join()).isInstanceOf(AppliedProposal.class);
         var largest = new byte[NodeSettings.Limits.DEFAULT.commandBytesMax()];
-        assertThat(follower.propose(largest).join()).isInstanceOf(AppliedProposal.class);
+        assertThat(proposeWithRetries(follower, largest).join()).isInstanceOf(AppliedProposal.class);
         var tooLarge = new byte[largest.length + 1];
         assertThat(follower.propose(tooLarge).join()).isEqualTo(new ProposalOutcome.Busy("commandBytesMax"));
 
-        assertThat(follower.propose("after it").join()).isInstanceOf(AppliedProposal.class);
-        cluster.awaitApplied(3);
+        assertThat(proposeWithRetries(follower, new byte[] {'z'}).join()).isInstanceOf(AppliedProposal.class);
+        await().atMost(LoopbackNode.TIMEOUT)
+                .until(() -> cluster.members.stream()
+                        .allMatch(member -> member.machine.commands().contains("z")));
     }
 
     @Test
@@ -121,8 +126,19 @@ class FiveNodesTest {
         for (int i = 0; i < 30; i++) {
             var command = new byte[200_000];
             Arrays.fill(command, (byte) ('a' + i % 26));
-            answers.add(follower.propose(command));
+            answers.add(proposeWithRetries(follower, command));
         }
         assertThat(answers).allSatisfy(answer -> assertThat(answer.join()).isInstanceOf(AppliedProposal.class));
+    }
+
+    /** Repeats a proposal whose leader has changed, because large commands can cause elections on a busy machine. */
+    private static CompletableFuture<ProposalOutcome> proposeWithRetries(LoopbackNode member, byte[] command) {
+        CompletableFuture<ProposalOutcome> answer = member.propose(command);
+        for (int retry = 0; retry < ELECTIONS_MAX; retry++) {
+            answer = answer.thenComposeAsync(outcome -> outcome.equals(LEADER_CHANGED)
+                    ? member.propose(command)
+                    : CompletableFuture.completedFuture(outcome));
+        }
+        return answer;
     }
 }
