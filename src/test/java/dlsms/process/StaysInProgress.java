@@ -24,16 +24,23 @@ record StaysInProgress(RealCluster cluster, Reservation seated, Reservation move
     /** Asserts that both stays are unchanged, and that a further move continues them. */
     void assertContinued() {
         for (Reservation before : List.of(seated, moved)) {
-            var request = GetReservationRequest.newBuilder()
-                    .setReservationId(before.getId())
-                    .build();
-            assertThat(stays(cluster).getReservation(request)).isEqualTo(before);
+            Reservation.Builder expected = before.toBuilder();
+            if (before.getFirstId() != 0) { // the previous release doesn't return this field
+                expected.setFirstCreateTime(read(before.getFirstId()).getCreateTime());
+            }
+            assertThat(read(before.getId())).isEqualTo(expected.build());
             Reservation after = move(cluster, before);
             assertThat(after.getFirstId()).isEqualTo(before.getFirstId() == 0 ? before.getId() : before.getFirstId());
             assertThat(after.getStatus()).isEqualTo(Reservation.Status.CHECKED_IN);
             assertThat(after.getEndTime()).isEqualTo(before.getEndTime());
-            assertThat(stays(cluster).getReservation(request).getContinued()).isTrue();
+            assertThat(read(before.getId()).getContinued()).isTrue();
         }
+    }
+
+    private Reservation read(int id) {
+        return stays(cluster)
+                .getReservation(
+                        GetReservationRequest.newBuilder().setReservationId(id).build());
     }
 
     private static Reservation sitDown(RealCluster cluster, String user) {
