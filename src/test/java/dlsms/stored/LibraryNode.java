@@ -35,6 +35,7 @@ final class LibraryNode implements AutoCloseable {
     static final String ID = "n1";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final int RETRIES_MAX = 3;
 
     private final ShiftedClock clock;
     private final RealNode node;
@@ -122,8 +123,14 @@ final class LibraryNode implements AutoCloseable {
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
-        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
-                .join();
+        return sendWithRetries(request.build(), RETRIES_MAX);
+    }
+
+    /** Repeats a call after 503, as clients must. On a busy machine, checking a password can exceed the deadline. */
+    private HttpResponse<byte[]> sendWithRetries(HttpRequest request, int retries) {
+        HttpResponse<byte[]> response =
+                http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
+        return response.statusCode() == 503 && retries > 0 ? sendWithRetries(request, retries - 1) : response;
     }
 
     int sessionStatus(String token) {
