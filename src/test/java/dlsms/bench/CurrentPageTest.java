@@ -13,6 +13,8 @@ import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +69,9 @@ class CurrentPageTest {
     void workloadSendsTheSameRequestsAsThePage(boolean isReturning, @TempDir Path folder) throws Exception {
         try (var alice = new StudentFixture(folder, 390)) {
             alice.node.serveModules();
-            alice.staff("/v1/bookingRules:set", "{\"ahead_days_max\":2}");
+            // A day is released now, as in the workload. At other times the calendar also asks which days are full.
+            LocalTime release = LocalTime.ofInstant(alice.node.testNode.clock.now(), ZoneOffset.UTC);
+            alice.staff("/v1/bookingRules:set", "{\"ahead_days_max\":2,\"ahead_from\":\"%tR\"}".formatted(release));
             String seat = alice.staff(StudentPage.BRANCH_PATH + "/seats", "{\"area\":\"" + AREA + "\"}");
             int lastSeat = isReturning
                     ? JsonParser.parseString(seat).getAsJsonObject().get("id").getAsInt()

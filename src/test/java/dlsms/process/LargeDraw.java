@@ -12,10 +12,13 @@ import dlsms.core.model.command.AllocationCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Role;
+import dlsms.core.model.value.StaffRole;
 import dlsms.core.model.value.UserId;
 import dlsms.engine.hash.Sha256;
 import dlsms.integration.auth.FastPasswords;
+import dlsms.integration.auth.Passwords;
 import dlsms.wire.library.LoginRequest;
 import dlsms.wire.v1.Draw;
 import dlsms.wire.v1.EnterNumberRequest;
@@ -32,7 +35,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Five real nodes on which 5,200 users have applied for 900 lockers, with ten preferences each. An allocation takes
@@ -47,6 +49,7 @@ final class LargeDraw implements AutoCloseable {
     private static final int PREFERENCES = 10;
     private static final int SEATS = 50;
     private static final String BRANCH = "Main Library";
+    private static final String PASSWORD = "kettle otter mainly forty";
     private static final String NUMBER = Sha256.hex("a public number");
 
     final RealCluster cluster = RealCluster.prepare("draw", 5, List.of());
@@ -93,9 +96,6 @@ final class LargeDraw implements AutoCloseable {
                                 UserChange.ofBasicFields(Optional.empty(), Optional.empty(), Optional.of("PhD"))));
             }
         }
-        Stream.of("desk1", "desk2")
-                .forEach(id -> log.add(
-                        Actor.SYSTEM, new LibraryCommand.Register(id, id, FastPasswords.SAMPLE_HASH, Role.STAFF)));
         IntStream.range(0, SEATS)
                 .forEach(seat -> log.add(Actor.SYSTEM, new LibraryCommand.AddSeat(BRANCH, "Hall", true, false, false)));
         List<String> labels =
@@ -103,6 +103,23 @@ final class LargeDraw implements AutoCloseable {
         log.add(
                 Actor.SYSTEM,
                 new LoanCommand.AddLoanPlaces(BRANCH, "Basement", LoanPlace.Kind.LOCKER, labels, List.of()));
+        addManagers();
+    }
+
+    /** Managers of one branch need no second factor. */
+    private void addManagers() {
+        var manager =
+                UserChange.NONE.withAssignment(Optional.of(new Assignment(StaffRole.MANAGER, List.of(BRANCH), false)));
+        try (Passwords passwords = FastPasswords.pool()) {
+            String hash = passwords
+                    .hash(Passwords.Lane.FIRST, PASSWORD, Optional.empty())
+                    .orElseThrow()
+                    .join();
+            for (int which = 1; which <= 2; which++) {
+                log.add(Actor.SYSTEM, new LibraryCommand.Register("desk" + which, "Desk", hash, Role.STUDENT));
+                log.add(Actor.SYSTEM, new LibraryCommand.ChangeUser(new UserId(APPLICANTS + which), manager));
+            }
+        }
     }
 
     private AllocationTerms terms() {
@@ -125,7 +142,7 @@ final class LargeDraw implements AutoCloseable {
     NodeClient staffClient(int which, RealNode node) {
         var login = LoginRequest.newBuilder()
                 .setStudentId("desk" + which)
-                .setPassword("password123")
+                .setPassword(PASSWORD)
                 .build();
         return cluster.client(
                 node,
