@@ -105,6 +105,7 @@ class OfferedTimesTest {
         for (String week : WEEKS) {
             addPlace(week, List.of("{'ahead_days_max':1,'ahead_from':'18:00','daily_draw':true,'minutes_max':240}"));
         }
+        addPlace("", List.of("{'ahead_days_max':0,'daily_draw':true,'only_for_now':true}"));
         for (int count = 0; count < Tier.repetitions(40); count++) {
             String days = random.nextBoolean() ? "'weekdays':['SUNDAY']" : datesFrom(changeDays.get(count % 2));
             List<String> rules = List.of(randomRules("'explanation':''"), randomRules(days));

@@ -163,7 +163,7 @@ function isPossibleStart(schedule, day, from) {
   const asked = requestTime(schedule, day, from);
   return (
     from > schedule.now
-    && !rules.only_for_now
+    && (!rules.only_for_now || Boolean(openDrawTime(schedule, day))) // a stay can start at the time of its draw
     && asked >= releaseTime(schedule, day, from)
     && +from >= asked + minutes * minute
     && (!days || isoDate(from) >= daysAfter(isoDate(new Date(asked)), days))
