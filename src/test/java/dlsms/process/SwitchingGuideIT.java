@@ -94,8 +94,7 @@ class SwitchingGuideIT {
 
     private void assertReportsMatchFiles() throws IOException {
         assertThat(totalsOfFiles()).isNotEmpty().allSatisfy((year, totals) -> {
-            String report =
-                    shell("bin/dlsms report 'Main Library' --json --timeout 60 --year " + year + " 2>/dev/null");
+            String report = shell("bin/dlsms report 'Main Library' --json --year " + year + " 2>/dev/null");
             JsonObject summary =
                     JsonParser.parseString(report).getAsJsonObject().getAsJsonObject("summary");
             totals.forEach((name, total) -> assertThat(summary.get(name).getAsLong())
