@@ -14,7 +14,6 @@ import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Role;
-import dlsms.core.model.value.StaffRole;
 import dlsms.core.model.value.UserId;
 import dlsms.engine.hash.Sha256;
 import dlsms.integration.auth.FastPasswords;
@@ -108,8 +107,7 @@ final class LargeDraw implements AutoCloseable {
 
     /** Managers of one branch need no second factor. */
     private void addManagers() {
-        var manager =
-                UserChange.NONE.withAssignment(Optional.of(new Assignment(StaffRole.MANAGER, List.of(BRANCH), false)));
+        var manager = UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of(BRANCH))));
         try (Passwords passwords = FastPasswords.pool()) {
             String hash = passwords
                     .hash(Passwords.Lane.FIRST, PASSWORD, Optional.empty())
