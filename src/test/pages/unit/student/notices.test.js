@@ -34,4 +34,8 @@ test('only the latest end of a loan is listed', () => {
   const ended = { kind: 'LOAN_ENDED', loan_id: 3, create_time: new Date().toISOString() };
   mine.setNotices([ended, march, april]);
   assert.deepEqual(currentNotices(), [ended]);
+
+  const corrected = { ...ended, kind: 'LOAN_MADE' };
+  mine.setNotices([corrected, ended]);
+  assert.deepEqual(currentNotices(), [corrected]);
 });

@@ -179,7 +179,7 @@ final class LoanNotices {
         };
     }
 
-    /** An import notifies only the holders who lose days, and then of each of their loans that it changes. */
+    /** An import notifies those who get an ended loan back, and those who lose days of each loan that it changes. */
     private Optional<Step> stepForImport(RecordChanges<Loan> changes) {
         Loan before = changes.first();
         Loan after = changes.last();
@@ -190,7 +190,7 @@ final class LoanNotices {
             return Optional.of(startsLater(after, before) ? Step.LOAN_MADE : Step.LOAN_ENDS_SOON);
         }
         boolean isReplacement = loansByHolder.get(after.user()).stream().anyMatch(each -> isLost(each.first()));
-        return isReplacement ? Optional.of(Step.LOAN_MADE) : Optional.empty();
+        return isReplacement || before.isOver(entry.stamp()) ? Optional.of(Step.LOAN_MADE) : Optional.empty();
     }
 
     /** Returns whether the loan had days left, and no loan that this entry imports gives them all to its holder. */

@@ -66,8 +66,11 @@ const hasApplication =
     )
       ?? true);
 
-/** The notices that replace an earlier one about a loan's end. */
-const periodKinds = ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'];
+/** Whether no later notice gives the loan another end. @type {Check} */
+const isLatestPeriod = (notice, laterNotices) =>
+  !laterNotices.some(
+    (each) => each.loan_id === notice.loan_id && ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'].includes(each.kind),
+  );
 
 /** @param {Notice} notice */
 const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.loan_id);
@@ -168,10 +171,11 @@ const relevanceChecks = [
     ['LOAN_ENDS_SOON'],
     (notice, laterNotices) =>
       isInFuture(notice.end_time)
-      && !laterNotices.some((each) => each.loan_id === notice.loan_id && periodKinds.includes(each.kind))
+      && isLatestPeriod(notice, laterNotices)
       && (!knownLoans() || (loanOf(notice)?.state ?? 'OVER') !== 'OVER')
       && (loanOf(notice)?.last_day ?? '') <= isoDate(parseTime(notice.end_time)),
   ],
+  [['LOAN_ENDED'], (notice, laterNotices) => isRecent(notice) && isLatestPeriod(notice, laterNotices)],
   [['KEY_LOST'], (notice) => isRecent(notice) && (loanOf(notice)?.key_state ?? 'LOST') === 'LOST'],
 ];
 

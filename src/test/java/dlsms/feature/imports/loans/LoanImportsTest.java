@@ -143,6 +143,16 @@ class LoanImportsTest {
         assertThat(noticeKinds()).containsExactlyInAnyOrder("LOAN_ENDED", "LOAN_MADE");
     }
 
+    @Test
+    void holderIsNotifiedIfACorrectedImportRestoresTheLoan() {
+        take("L1,S2021001,{-9},{60}");
+        take("L1,S2021001,{-9},{-2}");
+
+        assertThat(take("L1,S2021001,{-9},{60}")).contains(DONE);
+
+        assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_ENDED");
+    }
+
     private List<String> noticeKinds() {
         return new JsonCalls(node, node.token(1, Role.STUDENT))
                 .get("/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
