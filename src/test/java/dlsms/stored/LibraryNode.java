@@ -35,9 +35,9 @@ final class LibraryNode implements AutoCloseable {
     static final String ID = "n1";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final int RETRIES_MAX = 3;
 
     private final ShiftedClock clock;
+    private final Map<String, String> clockVariables;
     private final RealNode node;
     private final RealCluster cluster;
     private final HttpClient http =
@@ -47,8 +47,9 @@ final class LibraryNode implements AutoCloseable {
     LibraryNode(Path home, Instant time, List<String> options) {
         Path folder = RealCluster.newFolder("StoredLibrary");
         clock = ShiftedClock.startingAt(time);
-        var variables = new TreeMap<>(Map.of("DLSMS_JAVA_OPTS", clock.javaOption(folder)));
-        var place = new NodeEnvironment("127.0.0.1", List.of(), variables, folder, folder);
+        String inherited = System.getenv().getOrDefault("DLSMS_JAVA_OPTS", "");
+        clockVariables = Map.of("DLSMS_JAVA_OPTS", inherited + " " + clock.javaOption(folder));
+        var place = new NodeEnvironment("127.0.0.1", List.of(), new TreeMap<>(clockVariables), folder, folder);
         List<Integer> free = FreePorts.take(2);
         var ports = new RealNode.Ports(free.get(0), 0, free.get(1));
         var command = new ArrayList<>(List.of(
@@ -68,8 +69,7 @@ final class LibraryNode implements AutoCloseable {
 
     /** Returns the variables that give another process the node's clock. */
     Map<String, String> clockVariables() {
-        return Map.of(
-                "DLSMS_JAVA_OPTS", clock.javaOption(node.data().getParent().getParent()));
+        return clockVariables;
     }
 
     /** Starts the node and waits until it has reached the level. */
@@ -123,14 +123,8 @@ final class LibraryNode implements AutoCloseable {
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
-        return sendWithRetries(request.build(), RETRIES_MAX);
-    }
-
-    /** Repeats a call after 503, as clients must. On a busy machine, checking a password can exceed the deadline. */
-    private HttpResponse<byte[]> sendWithRetries(HttpRequest request, int retries) {
-        HttpResponse<byte[]> response =
-                http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
-        return response.statusCode() == 503 && retries > 0 ? sendWithRetries(request, retries - 1) : response;
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+                .join();
     }
 
     int sessionStatus(String token) {
