@@ -94,7 +94,10 @@ class SwitchingGuideIT {
 
     private void assertReportsMatchFiles() throws IOException {
         assertThat(totalsOfFiles()).isNotEmpty().allSatisfy((year, totals) -> {
-            String report = shell("bin/dlsms report 'Main Library' --json --year " + year + " 2>/dev/null");
+            // The first report reads the whole history, while other classes' clusters share the machine.
+            String report =
+                    shell("bin/dlsms report 'Main Library' --json --year %s --timeout %d 2>errors || ! cat errors"
+                            .formatted(year, SECTION_TIME_MAX.toSeconds()));
             JsonObject summary =
                     JsonParser.parseString(report).getAsJsonObject().getAsJsonObject("summary");
             totals.forEach((name, total) -> assertThat(summary.get(name).getAsLong())
