@@ -87,7 +87,7 @@ export const releaseOfDay = ({ ahead_days_max: days, ahead_from: time = '00:00' 
 
 /** Returns when the limits that move with the clock release a start. @param {BookingRules} rules @param {Date} start */
 const releaseOfStart = ({ only_for_now: isOnlyNow, ahead_hours_max: hours = 366 * 24 }, start) =>
-  +start - (isOnlyNow ? 0 : hours * 60 * minute);
+  +start - (isOnlyNow ? minute : hours * 60 * minute); // the server takes a start within a minute as immediate
 
 /** Returns when a start can be reserved. @param {Schedule} schedule @param {BookingDay} day @param {Date} start */
 const releaseTime = ({ rulesOn }, day, start) =>
@@ -163,7 +163,7 @@ function isPossibleStart(schedule, day, from) {
   const asked = requestTime(schedule, day, from);
   return (
     from > schedule.now
-    && (!rules.only_for_now || Boolean(openDrawTime(schedule, day))) // a stay can start at the time of its draw
+    && (!rules.only_for_now || +from === +parseTime(day.draw_time)) // a stay can start at the time of its draw
     && asked >= releaseTime(schedule, day, from)
     && +from >= asked + minutes * minute
     && (!days || isoDate(from) >= daysAfter(isoDate(new Date(asked)), days))
