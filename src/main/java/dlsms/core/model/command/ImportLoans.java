@@ -7,7 +7,7 @@ import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds or corrects loan places and their loans, without notifying anybody. It applies all items or none. */
+/** Adds or corrects loan places and their loans. It applies all items or none. */
 public record ImportLoans(List<Item> items) implements LoanCommand, LibraryCommand.StaffOnly {
 
     public ImportLoans {

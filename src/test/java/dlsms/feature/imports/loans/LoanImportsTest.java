@@ -153,6 +153,17 @@ class LoanImportsTest {
         assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_ENDED");
     }
 
+    @Test
+    void holderIsNotifiedOfAMoveInALargeImport() {
+        take("L1,S2021001,{-9},{60}");
+        String newPlaces = IntStream.range(2, 600).mapToObj(at -> "L" + at).collect(Collectors.joining("\n"));
+
+        assertThat(take("L1\n" + newPlaces + "\nL600,S2021001,,{60}", "remove_missing"))
+                .contains(DONE);
+
+        assertThat(noticeKinds()).containsExactlyInAnyOrder("LOAN_ENDED", "LOAN_MADE");
+    }
+
     private List<String> noticeKinds() {
         return new JsonCalls(node, node.token(1, Role.STUDENT))
                 .get("/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
