@@ -101,6 +101,28 @@ class PersonDialogTest {
         browser.await(".me .alert", "Your library account has expired.");
     }
 
+    @Test
+    void staffBanSomebodyWhomAnImportHasBlocked() {
+        reserveForAlice(Duration.ofDays(1));
+        importAlicesDates("2001-01-31", "");
+        openAlice();
+        browser.find("dialog .seats-of");
+        browser.pressText("Edit");
+        browser.press("dialog [name=block_by_staff]");
+        browser.press("dialog [name=reservations][value=cancel]");
+        browser.fill("dialog [name=reason]", "Noise");
+        checkLayout("block-by-staff");
+        browser.pressText("Save");
+        browser.awaitNo("dialog");
+
+        importAlicesDates("", "");
+
+        JsonObject alice = staff.get("/v1/users/1");
+        assertThat(alice.get("blocked").getAsBoolean()).isTrue();
+        assertThat(alice.get("block_reason").getAsString()).isEqualTo("Noise");
+        assertThat(staff.get("/v1/reservations/1").get("status").getAsString()).isEqualTo("CANCELLED");
+    }
+
     private void importAlicesDates(String validUntil, String blockedUntil) {
         String table = "student_id,valid_until,blocked_until\n%s,%s,%s\n"
                 .formatted(staff.get("/v1/users/1").get("student_id").getAsString(), validUntil, blockedUntil);

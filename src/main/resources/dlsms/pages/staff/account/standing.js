@@ -84,14 +84,20 @@ function blockNotice(user) {
  */
 export function blockFields(user, hasReservations) {
   const wasBlocked = Boolean(user.blocked);
-  // A reason or an end would add a block by staff, which no import lifts.
   const isImported = wasBlocked && Boolean(user.block_columns?.length) && !user.blocked_until_time;
+  const wasBlockedByStaff = wasBlocked && !isImported;
   const oldEnd = user.blocked_until_time ? isoDate(parseTime(user.blocked_until_time)) : '';
   const oldReason = user.block_reason ?? '';
   const endOptions = { type: 'date', least: isoDate(new Date(+libraryNow() + dayMillis)), most: '9999-12-31' };
   let isBlocked = wasBlocked;
+  let addsStaffBlock = false;
+  const isBlockedByStaff = () => isBlocked && (!isImported || addsStaffBlock);
   const toggle = () => {
     isBlocked = !isBlocked;
+    show();
+  };
+  const toggleStaffBlock = () => {
+    addsStaffBlock = !addsStaffBlock;
     show();
   };
   /** @param {'keep' | 'cancel'} value */
@@ -102,13 +108,18 @@ export function blockFields(user, hasReservations) {
     view: () => html`
       ${checkbox(say('staff.block'), 'blocked', isBlocked, toggle)}
       ${
-        isBlocked && wasBlocked && !isImported
+        isBlocked && isImported
+          ? checkbox(say('staff.block-by-staff'), 'block_by_staff', addsStaffBlock, toggleStaffBlock)
+          : nothing
+      }
+      ${
+        isBlocked && wasBlockedByStaff
           ? field(say('staff.block-reason-label'), 'block_reason', oldReason, { isNeeded: Boolean(oldReason) })
           : nothing
       }
-      ${isBlocked && !isImported ? field(say('staff.block-end'), 'block_end', oldEnd, endOptions) : nothing}
+      ${isBlockedByStaff() ? field(say('staff.block-end'), 'block_end', oldEnd, endOptions) : nothing}
       ${
-        isBlocked && !wasBlocked && hasReservations()
+        isBlockedByStaff() && !wasBlockedByStaff && hasReservations()
           ? html`<fieldset><legend>${say('staff.block-reservations')}</legend>
             ${choice('keep')}${choice('cancel')}</fieldset>`
           : nothing
@@ -122,11 +133,11 @@ export function blockFields(user, hasReservations) {
         return wasBlocked ? { blocked: false } : {};
       }
       const newEnd = end ? toInstant(end, '00:00').toISOString() : undefined;
-      return isImported || (wasBlocked && end === oldEnd && reason === oldReason)
+      return !isBlockedByStaff() || (wasBlockedByStaff && end === oldEnd && reason === oldReason)
         ? {}
         : {
             blocked: true,
-            ...(wasBlocked && { reason }),
+            ...(wasBlockedByStaff && { reason }),
             blocked_until_time: end === oldEnd ? user.blocked_until_time : newEnd,
             cancel_reservations: reservations === 'cancel' || undefined,
           };
