@@ -317,11 +317,7 @@ public final class PersonalNotices {
                 if (wasBlocked != after.details().isBlocked()) {
                     yield Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED);
                 }
-                if (wasBlocked
-                        && !((User) changed.before().orElseThrow())
-                                .details()
-                                .blockEnd()
-                                .equals(after.details().blockEnd())) {
+                if (wasBlocked && hasOtherBlock((User) changed.before().orElseThrow(), after)) {
                     yield Optional.of(PersonalNotice.Kind.BLOCKED);
                 }
                 yield liftsSuspension(entry, changed)
@@ -346,6 +342,12 @@ public final class PersonalNotices {
                 entry.actor().reason(),
                 Optional.empty(),
                 Optional.empty()));
+    }
+
+    /** Returns whether a blocked user's block has another end, or staff have added theirs to that of an import. */
+    private static boolean hasOtherBlock(User before, User after) {
+        return !before.details().blockEnd().equals(after.details().blockEnd())
+                || !before.details().isBlockedByStaff() && after.details().isBlockedByStaff();
     }
 
     /** Returns whether the change ends a suspension early, so that the user can reserve again. */

@@ -2,6 +2,7 @@ package dlsms.feature.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
@@ -109,11 +110,21 @@ class PersonDialogTest {
         browser.find("dialog .seats-of");
         browser.pressText("Edit");
         browser.press("dialog [name=block_by_staff]");
+        browser.set(
+                "dialog [name=block_end]",
+                LocalDate.now(ZoneOffset.UTC).plusDays(9).toString());
         browser.press("dialog [name=reservations][value=cancel]");
         browser.fill("dialog [name=reason]", "Noise");
         checkLayout("block-by-staff");
         browser.pressText("Save");
         browser.awaitNo("dialog");
+
+        openAlice();
+        browser.await("dialog .block-notice", "Staff have blocked it too");
+        checkLayout("blocked-twice");
+        assertThat(staff.get("/v1/users/1/notices").getAsJsonArray("notices"))
+                .map(JsonElement::toString)
+                .anyMatch(notice -> notice.contains("BLOCKED") && notice.contains("Noise"));
 
         importAlicesDates("", "");
 

@@ -69,6 +69,9 @@ function blockNotice(user) {
   const until = blockEnd(user);
   const lines = [
     ...columns.map((each) => say(/** @type {'staff.blocked-for-status'} */ (`staff.blocked-for-${each}`))),
+    columns.length > 0
+      && user.blocked_until_time
+      && say('staff.block-by-staff-ends', { day: formatFullDate(parseTime(user.blocked_until_time)) }),
     reason && say('staff.block-reason', { reason }),
     until && say('staff.block-ends', { day: formatFullDate(until) }),
   ];

@@ -199,7 +199,11 @@ class BlockTermsTest {
 
         assertThat(notices)
                 .extracting(PersonalNotice::until)
-                .containsExactly(Optional.of(campus.at("10:00")), Optional.of(campus.at("12:00")), Optional.empty());
+                .containsExactly(
+                        Optional.of(campus.at("10:00")),
+                        Optional.of(campus.at("10:00")), // the first block by staff, with its reason
+                        Optional.of(campus.at("12:00")),
+                        Optional.empty());
     }
 
     private void importAnnsDates(String blockedUntil, String validUntil) {
