@@ -128,7 +128,12 @@ public record ApiServices(
                 new MessageQueueApi(queues, channels.contains(MessageChannel.PHONE)),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
                 new OpeningHoursApi(useCases.openingSettings(), channels),
-                new ImportApi(gateway, imports, access.logIns().signInMethods().isStrict(), channels),
+                new ImportApi(
+                        gateway,
+                        imports,
+                        useCases.noticeList(),
+                        access.logIns().signInMethods().isStrict(),
+                        channels),
                 new ReportApi(useCases.reports()),
                 new PrivacyApi(gateway, useCases.noticeList(), audit, access.accounts(), Installations.of(config)),
                 new AuditApi(audit, new SeatStays(new SeatVisitors(gateway), audit), access.accounts(), gateway::now),

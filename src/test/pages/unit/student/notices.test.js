@@ -31,11 +31,15 @@ test('only the latest end of a loan is listed', () => {
   mine.setNotices([march, april]);
   assert.deepEqual(currentNotices(), [march]);
 
-  const ended = { kind: 'LOAN_ENDED', loan_id: 3, create_time: new Date().toISOString() };
+  const ended = { kind: 'LOAN_ENDED', loan_id: 3, place_id: 1, create_time: new Date().toISOString() };
   mine.setNotices([ended, march, april]);
   assert.deepEqual(currentNotices(), [ended]);
 
-  const corrected = { ...ended, kind: 'LOAN_MADE' };
+  const corrected = { ...ended, kind: 'LOAN_MADE', loan_id: 4 };
   mine.setNotices([corrected, ended]);
   assert.deepEqual(currentNotices(), [corrected]);
+
+  const moved = { ...corrected, place_id: 2 };
+  mine.setNotices([moved, ended]);
+  assert.deepEqual(currentNotices(), [moved, ended]);
 });

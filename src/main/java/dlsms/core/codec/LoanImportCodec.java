@@ -27,7 +27,8 @@ final class LoanImportCodec {
                 .setLoanId(row.loan())
                 .setUserId(row.user().value())
                 .setDays(LoanCodec.encode(row.days()))
-                .setExtensionDays(row.extensionDays());
+                .setExtensionDays(row.extensionDays())
+                .setNotifiesHolder(row.notifiesHolder());
         row.key().ifPresent(key -> target.getKeyBuilder().setKey(key.name()).setIsCode(key.isCode()));
         return target.build();
     }
@@ -50,6 +51,7 @@ final class LoanImportCodec {
                 new UserId(row.getUserId()),
                 LoanCodec.decode(row.getDays()),
                 row.getExtensionDays(),
-                row.hasKey() ? Optional.of(key) : Optional.empty());
+                row.hasKey() ? Optional.of(key) : Optional.empty(),
+                row.getNotifiesHolder());
     }
 }

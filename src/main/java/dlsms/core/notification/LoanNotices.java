@@ -179,25 +179,24 @@ final class LoanNotices {
         };
     }
 
-    /** An import notifies those who get an ended loan back, and those who lose days of each loan that it changes. */
+    /** Notifies the holder only if the loan loses days. */
     private Optional<Step> stepForImport(RecordChanges<Loan> changes) {
         Loan before = changes.first();
         Loan after = changes.last();
+        if (!isLost(before)) {
+            return Optional.empty();
+        }
         if (after.isOver(entry.stamp())) {
-            return isLost(before) ? Optional.of(Step.LOAN_ENDED) : Optional.empty();
+            return Optional.of(Step.LOAN_ENDED);
         }
-        if (isLost(before)) {
-            return Optional.of(startsLater(after, before) ? Step.LOAN_MADE : Step.LOAN_ENDS_SOON);
-        }
-        boolean isReplacement = loansByHolder.get(after.user()).stream().anyMatch(each -> isLost(each.first()));
-        return isReplacement || before.isOver(entry.stamp()) ? Optional.of(Step.LOAN_MADE) : Optional.empty();
+        return Optional.of(startsLater(after, before) ? Step.LOAN_MADE : Step.LOAN_ENDS_SOON);
     }
 
     /** Returns whether the loan had days left, and no loan that this entry imports gives them all to its holder. */
     private boolean isLost(Loan old) {
         return !old.isOver(entry.stamp())
                 && loansByHolder.get(old.user()).stream()
-                        .filter(changes -> changes.has(Cause.LOAN_IMPORTED))
+                        .filter(changes -> !changes.has(Cause.LOAN_WITHDRAWN))
                         .map(RecordChanges::last)
                         .noneMatch(loan -> loan.place() == old.place()
                                 && !startsLater(loan, old)

@@ -8,6 +8,7 @@ import dlsms.feature.imports.table.ImportOptions;
 import dlsms.feature.imports.table.ImportProgress;
 import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.imports.table.Upload;
+import dlsms.feature.notices.NoticeList;
 import dlsms.feature.settings.RecipientProtos;
 import dlsms.integration.sheet.Mapping;
 import dlsms.service.Blocking;
@@ -46,8 +47,13 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     private final ImportQueue queue;
     private final Set<MessageChannel> messageChannels;
 
-    public ImportApi(Gateway gateway, ImportQueue queue, boolean isStrict, Set<MessageChannel> messageChannels) {
-        this.imports = new Imports(gateway, queue, isStrict);
+    public ImportApi(
+            Gateway gateway,
+            ImportQueue queue,
+            NoticeList notices,
+            boolean isStrict,
+            Set<MessageChannel> messageChannels) {
+        this.imports = new Imports(gateway, queue, notices, isStrict);
         this.exports = new TableExports(gateway, queue);
         this.queue = queue;
         this.messageChannels = messageChannels;

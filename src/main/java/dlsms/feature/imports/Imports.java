@@ -15,6 +15,7 @@ import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.ImportTable;
 import dlsms.feature.imports.table.TableImport;
 import dlsms.feature.imports.table.Upload;
+import dlsms.feature.notices.NoticeList;
 import dlsms.integration.auth.StrictMode;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
@@ -32,13 +33,11 @@ public final class Imports {
 
     private final Gateway gateway;
     private final ImportQueue queue;
+    private final NoticeList notices;
     private final PeopleTable people;
 
-    public Imports(Gateway gateway, ImportQueue queue) {
-        this(gateway, queue, false);
-    }
-
-    Imports(Gateway gateway, ImportQueue queue, boolean isStrict) {
+    public Imports(Gateway gateway, ImportQueue queue, NoticeList notices, boolean isStrict) {
+        this.notices = notices;
         this.gateway = gateway;
         this.queue = queue;
         this.people = isStrict ? new PeopleTable(StrictMode.IMPORT_CODE_LIFETIME_DAYS) : new PeopleTable();
@@ -60,7 +59,7 @@ public final class Imports {
             case SEATS -> job.read(new SeatTable()::forLibrary);
             case OPENING_HOURS -> new HoursImports();
             case BOOKING_RULES -> new RuleImports(gateway);
-            case LOANS -> new LoanImports();
+            case LOANS -> new LoanImports(notices::usersNotifiedOfLoanEnd);
             case RESERVATIONS -> new ReservationImports(gateway);
         };
     }

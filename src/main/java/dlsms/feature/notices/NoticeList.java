@@ -3,6 +3,8 @@ package dlsms.feature.notices;
 import dlsms.core.model.Actor;
 import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.LoanPlace;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.LoanUpdate.Step;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
@@ -21,8 +23,10 @@ import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -239,6 +243,23 @@ public final class NoticeList {
                 .flatMap(seat -> notice.since()
                         .map(since -> new NameRetentionCommand.Wait(seat, notice.time(), (int)
                                 Duration.between(since, notice.time()).toMinutes())));
+    }
+
+    /** Returns the users whose latest notice about a loan at some place says that it ends, or has ended. */
+    public synchronized Set<UserId> usersNotifiedOfLoanEnd() {
+        record Holding(UserId user, int place) {}
+        readUpTo(gateway.appliedIndex());
+        Set<Holding> seen = new HashSet<>();
+        Set<UserId> users = new HashSet<>();
+        for (LoanUpdate update :
+                cache.newestFirst().flatMap(notice -> notice.loan().stream()).toList()) {
+            boolean isEnd = update.step() == Step.LOAN_ENDED || update.step() == Step.LOAN_ENDS_SOON;
+            boolean isPeriod = isEnd || update.step() == Step.LOAN_MADE;
+            if (isPeriod && seen.add(new Holding(update.user(), update.place())) && isEnd) {
+                users.add(update.user());
+            }
+        }
+        return users;
     }
 
     /** Evicts the cached notices that are older than {@code keep_names_days}, or exceed the limit. */

@@ -217,7 +217,8 @@ public final class LendingGenerator implements CommandGenerator {
                 user,
                 days,
                 30,
-                random.nextBoolean() ? Optional.of(key) : Optional.empty());
+                random.nextBoolean() ? Optional.of(key) : Optional.empty(),
+                user.value() % 4 == 0);
         return new ImportLoans.Item(
                 place.withOutOfOrder(random.nextInt(8) == 0),
                 List.of(row),

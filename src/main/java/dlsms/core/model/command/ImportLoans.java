@@ -3,6 +3,8 @@ package dlsms.core.model.command;
 import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.RuleTerms;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,13 @@ public record ImportLoans(List<Item> items) implements LoanCommand, LibraryComma
 
     public ImportLoans {
         items = List.copyOf(items);
+    }
+
+    @Override
+    public Level requiredLevel() {
+        return items.stream().flatMap(item -> item.loans().stream()).anyMatch(Row::notifiesHolder)
+                ? Behaviour.IMPORTED_LOAN_NOTICES.level()
+                : LoanCommand.super.requiredLevel();
     }
 
     /**
@@ -33,8 +42,19 @@ public record ImportLoans(List<Item> items) implements LoanCommand, LibraryComma
      *
      * @param loan the number of the loan to correct, or 0 for a new one
      * @param key present if the holder has the key or the lock code
+     * @param notifiesHolder whether the holder is notified, as of a loan that is made at the desk
      */
-    public record Row(int loan, UserId user, RuleTerms.Days days, int extensionDays, Optional<Key> key) {}
+    public record Row(
+            int loan, UserId user, RuleTerms.Days days, int extensionDays, Optional<Key> key, boolean notifiesHolder) {
+
+        public Row(int loan, UserId user, RuleTerms.Days days, int extensionDays, Optional<Key> key) {
+            this(loan, user, days, extensionDays, key, false);
+        }
+
+        public Row withNotice() {
+            return new Row(loan, user, days, extensionDays, key, true);
+        }
+    }
 
     /** @param name the number on the key; may be empty */
     public record Key(String name, boolean isCode) {

@@ -16,6 +16,8 @@ public enum Behaviour {
     UNIQUE_LOAN_KEYS(Level.SEVEN),
     /** An import can't delete a loan whose key is out. */
     IMPORTS_KEEP_ISSUED_KEYS(Level.SEVEN),
+    /** An imported row can notify the loan's holder. */
+    IMPORTED_LOAN_NOTICES(Level.SEVEN),
     /** An import ends the password of a self-registered account. */
     SELF_REGISTRATION_CHECK(Level.SEVEN),
     /** Users can undo their own move, and an undo keeps an exemption from checking in. */

@@ -177,11 +177,12 @@ final class LoanImport {
                 key,
                 LoanRules.needsNoExpiryNotice(draft, slot),
                 before.filter(old -> old.user().equals(row.user())).flatMap(Loan::lastUse));
+        Cause cause = row.notifiesHolder() ? Cause.LOAN_MADE : Cause.LOAN_IMPORTED;
         if (before.isPresent()) {
-            return draft.update(Cause.LOAN_IMPORTED, before.get(), after);
+            return draft.update(cause, before.get(), after);
         }
         addedLoanCount += 1;
-        return draft.add(Cause.LOAN_IMPORTED, after);
+        return draft.add(cause, after);
     }
 
     /** Checks the place after all of its changes, so that their order doesn't matter. */

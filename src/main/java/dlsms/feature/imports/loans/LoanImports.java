@@ -5,6 +5,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.Decision;
 import dlsms.feature.imports.loans.LoanTable.PlaceChange;
@@ -21,10 +22,7 @@ import dlsms.service.Failure;
 import dlsms.service.FailureException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -38,6 +36,13 @@ public final class LoanImports implements ImportTable {
      * Validation stops after this many refused places, because each refusal requires another dry run on the main loop.
      */
     private static final int REFUSALS_MAX = 100;
+
+    private final Supplier<Set<UserId>> notifiedOfEnd;
+
+    /** @param notifiedOfEnd finds the users who were last told that a loan of theirs ends, or has ended */
+    public LoanImports(Supplier<Set<UserId>> notifiedOfEnd) {
+        this.notifiedOfEnd = notifiedOfEnd;
+    }
 
     @Override
     public TableSource source() {
@@ -61,13 +66,16 @@ public final class LoanImports implements ImportTable {
                 .filter(each -> each.hasEffect(removeMissing))
                 .toList();
         checkLimits(snapshot, changes, cells);
+        if (job.read(state -> state.has(Behaviour.IMPORTED_LOAN_NOTICES))) {
+            LoanGains.markRows(snapshot, changes, removeMissing, notifiedOfEnd.get());
+        }
         var displaced = new DisplacedCounter();
-        int batchRows = movesHolder(snapshot, changes, removeMissing) ? Integer.MAX_VALUE : ImportJob.BATCH_ROWS;
+        int batchRows = ImportJob.BATCH_ROWS;
         if (cells.problemCount() == 0) {
             table.groupRowsByPlace();
             displaced = checkRules(job, changes, removeMissing, batchRows, cells);
         }
-        if (cells.problemCount() == 0 && displaced.hasMoves() && batchRows < Integer.MAX_VALUE) {
+        if (cells.problemCount() == 0 && displaced.hasMoves()) {
             batchRows = Integer.MAX_VALUE;
             displaced = checkRules(job, changes, removeMissing, batchRows, cells);
         }
@@ -81,29 +89,6 @@ public final class LoanImports implements ImportTable {
                 table.report().with(displaced.counts()),
                 commands,
                 command -> command.items().size());
-    }
-
-    /**
-     * Returns whether a loan is corrected or removed while its holder gets one at another place. Both changes must be
-     * in one command, because the holder is notified of the second only if it replaces the first.
-     */
-    private static boolean movesHolder(
-            StoredLoans.StateCopy snapshot, List<PlaceChange> changes, boolean removeMissing) {
-        Set<Integer> changedLoans = new HashSet<>();
-        Map<UserId, Set<Integer>> placesByHolder = new HashMap<>();
-        for (PlaceChange change : changes) {
-            changedLoans.addAll(removeMissing ? change.missing() : List.of());
-            for (ImportLoans.Row row : change.loans()) {
-                changedLoans.add(row.loan());
-                placesByHolder
-                        .computeIfAbsent(row.user(), _ -> new HashSet<>())
-                        .add(change.after().number());
-            }
-        }
-        return snapshot.loans().stream()
-                .filter(loan -> changedLoans.contains(loan.number()))
-                .anyMatch(loan -> placesByHolder.getOrDefault(loan.user(), Set.of()).stream()
-                        .anyMatch(place -> place != loan.place()));
     }
 
     private static void checkLimits(StoredLoans.StateCopy snapshot, List<PlaceChange> changes, CellReader cells) {

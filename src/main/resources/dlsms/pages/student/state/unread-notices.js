@@ -68,8 +68,10 @@ const hasApplication =
 
 /** Whether no later notice gives the loan another end. @type {Check} */
 const isLatestPeriod = (notice, laterNotices) =>
-  !laterNotices.some(
-    (each) => each.loan_id === notice.loan_id && ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'].includes(each.kind),
+  !laterNotices.some((each) =>
+    each.kind === 'LOAN_MADE' && notice.kind === 'LOAN_ENDED'
+      ? each.place_id === notice.place_id // a deleted loan comes back with another id
+      : each.loan_id === notice.loan_id && ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'].includes(each.kind),
   );
 
 /** @param {Notice} notice */

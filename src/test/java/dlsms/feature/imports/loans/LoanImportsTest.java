@@ -164,6 +164,27 @@ class LoanImportsTest {
         assertThat(noticeKinds()).containsExactlyInAnyOrder("LOAN_ENDED", "LOAN_MADE");
     }
 
+    @Test
+    void holderIsNotifiedIfARemovedLoanIsImportedAgain() {
+        take("L1,S2021001,{-9},{60}");
+        take("L1", "remove_missing");
+
+        assertThat(take("L1,S2021001,{-9},{60}")).contains(DONE);
+        assertThat(take("L1,S2021001,{-9},{70}")).contains(DONE);
+
+        assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_ENDED");
+    }
+
+    @Test
+    void holderIsNotifiedIfAShortenedLoanIsLengthenedAgain() {
+        take("L1,S2021001,{-9},{60}");
+        take("L1,S2021001,{-9},{20}");
+
+        assertThat(take("L1,S2021001,{-9},{60}")).contains(DONE);
+
+        assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_ENDS_SOON");
+    }
+
     private List<String> noticeKinds() {
         return new JsonCalls(node, node.token(1, Role.STUDENT))
                 .get("/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
