@@ -246,13 +246,12 @@ public final class NoticeList {
     }
 
     /** Returns the users whose latest notice about a loan at some place says that it ends, or has ended. */
-    public synchronized Set<UserId> usersNotifiedOfLoanEnd() {
+    public Set<UserId> usersNotifiedOfLoanEnd() {
         record Holding(UserId user, int place) {}
         readUpTo(gateway.appliedIndex());
         Set<Holding> seen = new HashSet<>();
         Set<UserId> users = new HashSet<>();
-        for (LoanUpdate update :
-                cache.newestFirst().flatMap(notice -> notice.loan().stream()).toList()) {
+        for (LoanUpdate update : cachedLoanUpdates()) {
             boolean isEnd = update.step() == Step.LOAN_ENDED || update.step() == Step.LOAN_ENDS_SOON;
             boolean isPeriod = isEnd || update.step() == Step.LOAN_MADE;
             if (isPeriod && seen.add(new Holding(update.user(), update.place())) && isEnd) {
@@ -260,6 +259,10 @@ public final class NoticeList {
             }
         }
         return users;
+    }
+
+    private synchronized List<LoanUpdate> cachedLoanUpdates() {
+        return cache.newestFirst().flatMap(notice -> notice.loan().stream()).toList();
     }
 
     /** Evicts the cached notices that are older than {@code keep_names_days}, or exceed the limit. */

@@ -1,13 +1,17 @@
 package dlsms.feature.imports.loans;
 
 import dlsms.core.model.Loan;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.RuleTerms;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.loans.LoanTable.PlaceChange;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,7 +25,7 @@ final class LoanGains {
     private final StoredLoans.StateCopy snapshot;
     private final Map<Integer, Loan> loansByNumber;
     private final Set<UserId> notifiedOfEnd;
-    private final Set<UserId> losingDays = new HashSet<>();
+    private final Map<UserId, Set<Integer>> lostPlacesByHolder = new HashMap<>();
 
     private LoanGains(StoredLoans.StateCopy snapshot, Set<UserId> notifiedOfEnd) {
         this.snapshot = snapshot;
@@ -42,8 +46,7 @@ final class LoanGains {
         var gains = new LoanGains(snapshot, notifiedOfEnd);
         changes.forEach(change -> gains.findLosses(change, removeMissing));
         for (PlaceChange change : changes) {
-            LocalDate today = snapshot.localDate(change.after(), snapshot.now());
-            change.loans().replaceAll(row -> gains.needsNotice(row, today) ? row.withNotice() : row);
+            change.loans().replaceAll(row -> gains.needsNotice(change.after(), row) ? row.withNotice() : row);
         }
     }
 
@@ -51,27 +54,44 @@ final class LoanGains {
         if (removeMissing) {
             change.missing().forEach(number -> addLoss(loansByNumber.get(number)));
         }
-        change.loans().stream()
-                .filter(row -> row.loan() != 0 && row.days().last().isBefore(storedLastDay(row)))
-                .forEach(row -> addLoss(loansByNumber.get(row.loan())));
+        LocalDate today = today(change.after());
+        for (ImportLoans.Row row : change.loans()) {
+            storedLoan(row).filter(loan -> takesDays(row, loan, today)).ifPresent(this::addLoss);
+        }
+    }
+
+    private static boolean takesDays(ImportLoans.Row row, Loan loan, LocalDate today) {
+        RuleTerms.Days stored = loan.term().days();
+        LocalDate first = row.days().first();
+        return row.days().last().isBefore(stored.last()) || first.isAfter(stored.first()) && first.isAfter(today);
     }
 
     private void addLoss(Loan loan) {
         if (!loan.isOver(snapshot.now())) {
-            losingDays.add(loan.user());
+            lostPlacesByHolder
+                    .computeIfAbsent(loan.user(), _ -> new HashSet<>())
+                    .add(loan.place());
         }
     }
 
-    private boolean needsNotice(ImportLoans.Row row, LocalDate today) {
-        if (row.days().last().isBefore(today)) {
-            return false;
-        }
-        return row.loan() == 0
-                ? notifiedOfEnd.contains(row.user()) || losingDays.contains(row.user())
-                : notifiedOfEnd.contains(row.user()) && row.days().last().isAfter(storedLastDay(row));
+    private boolean needsNotice(LoanPlace place, ImportLoans.Row row) {
+        Optional<Loan> stored = storedLoan(row);
+        LocalDate last = row.days().last();
+        boolean givesDays = !last.isBefore(today(place))
+                && stored.stream()
+                        .allMatch(loan -> last.isAfter(loan.term().days().last()));
+        // A loan that grows while another at its place is deleted may only join the two.
+        boolean isReplacement = lostPlacesByHolder.getOrDefault(row.user(), Set.of()).stream()
+                .anyMatch(lost -> stored.isEmpty() || lost != place.number());
+        boolean wasOver = stored.filter(loan -> loan.isOver(snapshot.now())).isPresent();
+        return givesDays && (isReplacement || wasOver || notifiedOfEnd.contains(row.user()));
     }
 
-    private LocalDate storedLastDay(ImportLoans.Row row) {
-        return loansByNumber.get(row.loan()).term().days().last();
+    private Optional<Loan> storedLoan(ImportLoans.Row row) {
+        return Optional.ofNullable(loansByNumber.get(row.loan()));
+    }
+
+    private LocalDate today(LoanPlace place) {
+        return snapshot.localDate(place, snapshot.now());
     }
 }

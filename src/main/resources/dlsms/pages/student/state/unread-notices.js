@@ -68,14 +68,18 @@ const hasApplication =
 
 /** Whether no later notice gives the loan another end. @type {Check} */
 const isLatestPeriod = (notice, laterNotices) =>
-  !laterNotices.some((each) =>
-    each.kind === 'LOAN_MADE' && notice.kind === 'LOAN_ENDED'
-      ? each.place_id === notice.place_id // a deleted loan comes back with another id
-      : each.loan_id === notice.loan_id && ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'].includes(each.kind),
+  !laterNotices.some(
+    (each) => each.loan_id === notice.loan_id && ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'].includes(each.kind),
   );
 
 /** @param {Notice} notice */
 const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.loan_id);
+
+/** Whether a new loan has given the place back. @type {Check} */
+const isLentAgain = (notice, laterNotices) =>
+  laterNotices.some(
+    (each) => each.kind === 'LOAN_MADE' && each.place_id === notice.place_id && loanOf(each)?.state !== 'UPCOMING',
+  );
 
 /** @param {Notice} notice */
 const hasDrawEntry = ({ start_time: start, end_time: end }) =>
@@ -177,7 +181,11 @@ const relevanceChecks = [
       && (!knownLoans() || (loanOf(notice)?.state ?? 'OVER') !== 'OVER')
       && (loanOf(notice)?.last_day ?? '') <= isoDate(parseTime(notice.end_time)),
   ],
-  [['LOAN_ENDED'], (notice, laterNotices) => isRecent(notice) && isLatestPeriod(notice, laterNotices)],
+  [
+    ['LOAN_ENDED'],
+    (notice, laterNotices) =>
+      isRecent(notice) && isLatestPeriod(notice, laterNotices) && !isLentAgain(notice, laterNotices),
+  ],
   [['KEY_LOST'], (notice) => isRecent(notice) && (loanOf(notice)?.key_state ?? 'LOST') === 'LOST'],
 ];
 

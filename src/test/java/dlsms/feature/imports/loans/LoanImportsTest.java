@@ -185,6 +185,24 @@ class LoanImportsTest {
         assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_ENDS_SOON");
     }
 
+    @Test
+    void holderIsNotifiedIfAnotherOfTheirLoansReplacesTheEndedOne() {
+        take("L1,S2021001,{-9},{60}\nL2,S2021001,{-9},{20}");
+
+        assertThat(take("L1,S2021001,{-9},{-2}\nL2,S2021001,{-9},{60}")).contains(DONE);
+
+        assertThat(noticeKinds()).containsExactlyInAnyOrder("LOAN_ENDED", "LOAN_MADE");
+    }
+
+    @Test
+    void holderIsNotifiedIfALoanWithAnOverdueKeyIsCorrected() {
+        take("L1,S2021001,{-9},{-2},K1,issued");
+
+        assertThat(take("L1,S2021001,{-9},{60},K1,issued")).contains(DONE);
+
+        assertThat(noticeKinds()).startsWith("LOAN_MADE");
+    }
+
     private List<String> noticeKinds() {
         return new JsonCalls(node, node.token(1, Role.STUDENT))
                 .get("/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
