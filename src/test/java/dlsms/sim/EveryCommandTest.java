@@ -22,15 +22,15 @@ class EveryCommandTest {
 
     /** Seeds known to cover all commands. If a code change makes them miss a command, more seeds are tried. */
     private static final List<Scenario> KNOWN = List.of(
-            scenario(Workload.STEPS, 8),
+            scenario(Workload.CLIENTS, 9),
+            scenario(Workload.LOANS, 1),
+            scenario(Workload.LOANS, 7),
             scenario(Workload.STEPS, 17),
+            scenario(Workload.STEPS, 19),
             scenario(Workload.STEPS, 21),
             scenario(Workload.STEPS, 39),
-            scenario(Workload.CLIENTS, 4),
-            scenario(Workload.TERM, 1),
-            scenario(Workload.LOANS, 7),
-            scenario(Workload.LOANS, 21),
-            scenario(Workload.DRAWS, 1));
+            scenario(Workload.TERM, 6),
+            scenario(Workload.TERM, 17));
 
     private final CommandCounts accepted = new CommandCounts();
 

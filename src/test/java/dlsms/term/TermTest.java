@@ -33,7 +33,7 @@ class TermTest {
 
     /** Seeds of each style of rules that together use everything. If a change makes them miss, more are tried. */
     private static final List<Integer> COVERING_SEEDS =
-            List.of(1, 2, 3, 4, 5, 6, 8, 11, 13, 30, 33, 42, 46, 54, 122, 199);
+            List.of(1, 2, 3, 4, 5, 6, 8, 11, 12, 13, 33, 46);
 
     private static final int COVERAGE_SEEDS_MAX = 150;
 
