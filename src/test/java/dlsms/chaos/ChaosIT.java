@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * <p>For a longer run: {@code mvn verify -Prelease -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false}
  * {@code -Dit.test=ChaosIT -Ddlsms.chaos.seconds=600}.
  */
-@Tier.All
+@Tier.Release
 class ChaosIT {
 
     private static final Duration LONG_RUN = Duration.ofSeconds(Integer.getInteger("dlsms.chaos.seconds", 60));
@@ -32,7 +32,6 @@ class ChaosIT {
     }
 
     @Test
-    @Tier.Release
     void clientHistoryIsLinearizableUnderAllFaults() {
         assertLinearizable(LONG_RUN, 1, "bin/chaos --minutes " + LONG_RUN.toSeconds() / 60.0 + " --seed " + SEED);
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The display, the check-in screen and the kiosk in a real browser, through nginx, on real nodes. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tier.All
+@Tier.Release
 class HallDevicesIT {
 
     private static final String BRANCH = "branch=Science%20Library";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the services of compose.yaml as local processes: five nodes, nginx, PostgreSQL and Redis. */
-@Tier.All
+@Tier.Release
 class WholeSystemIT {
     private static final int WRITES = 50;
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(60);
@@ -87,7 +87,6 @@ class WholeSystemIT {
 
     /** These nodes run with exactly the launcher, class archives and JVM options of production. */
     @Test
-    @Tier.Release
     void trainedImageServesTheOriginalClientWithoutATokenAndSurvivesALeaderKill() {
         var trained = Tool.run(image.home().resolve("bin/train").toString(), List.of(), Image.environment());
         assertThat(trained.exitCode()).as(trained.output()).isZero();

@@ -16,6 +16,7 @@ import dlsms.feature.reservations.PersonalCalendars;
 import dlsms.pages.LinkedLibrary.Area;
 import dlsms.pages.LinkedLibrary.Person;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.time.format.DateTimeFormatter;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @NeedsBrowser
 @PageFixture(height = 720)
 @TestMethodOrder(MethodOrderer.MethodName.class)
+@Tier.Release
 class EveryLinkTest {
 
     private static final String ACCEPT = "[Accept seat]";

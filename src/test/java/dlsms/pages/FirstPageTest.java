@@ -210,6 +210,7 @@ class FirstPageTest {
     }
 
     @Test
+    @Tier.Release
     void signedInUserCanCallTheApiFromItsDocumentationPage() {
         browser.open(node.uri("/api"));
         browser.await(".opblock-tag-section", "SeatService");

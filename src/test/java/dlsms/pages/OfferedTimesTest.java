@@ -91,6 +91,7 @@ class OfferedTimesTest {
     }
 
     @Test
+    @Tier.Release
     void pageOffersWhatTheRulesAcceptUnderEveryPreset() throws IOException {
         try (Stream<Path> files = Files.list(PRESETS)) {
             for (Path file : files.sorted().toList()) {

@@ -13,6 +13,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -218,6 +219,7 @@ class PicturePagesTest {
 
     @Test
     @Order(4)
+    @Tier.Release
     void seatsAreAtTheirDesksInEveryViewOfABusyDrawing() {
         IntStream.range(0, DESKS).filter(desk -> desk % 5 < 2).forEach(desk -> occupy(desks.get(desk), "P" + desk));
         String seat = seatCss(desks.getFirst());

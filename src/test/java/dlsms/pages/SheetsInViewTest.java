@@ -6,6 +6,7 @@ import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A sheet's main button and a refusal can be seen without scrolling, on small phones and at a desk. */
 @NeedsBrowser
 @PageFixture
+@Tier.Release
 class SheetsInViewTest {
 
     private record Size(int width, int height) {}

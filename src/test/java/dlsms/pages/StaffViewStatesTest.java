@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that no staff page states a result while one of its reads is unanswered or has failed. */
 @NeedsBrowser
 @PageFixture(width = 1280, height = 820, librarian = true)
+@Tier.Release
 class StaffViewStatesTest {
 
     /** Holds back the reads that {@code reads.matches} accepts, and can let them time out as a node would. */
@@ -83,7 +84,6 @@ class StaffViewStatesTest {
     }
 
     @Test
-    @Tier.Release
     void noSingleSlowReadMakesAPageClaimWhatItWouldNotClaimWithTheAnswer() {
         open(READS, "#import");
         for (String page : pages()) {

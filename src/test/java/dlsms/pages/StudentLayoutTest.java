@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the layout of the student pages at every screen size, in every language, and with unusual names. */
 @NeedsBrowser
+@Tier.Release
 class StudentLayoutTest {
 
     private static final String HALL = "Reading hall";
@@ -90,7 +91,6 @@ class StudentLayoutTest {
 
     @ParameterizedTest
     @ValueSource(ints = {360, 768, 1280})
-    @Tier.Release
     void pagesFitEveryScreenWidth(int width) throws Exception {
         try (var alice = new StudentFixture(folder, width)) {
             furnish(alice);
@@ -106,7 +106,6 @@ class StudentLayoutTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"de", "zh"})
-    @Tier.Release
     void pagesWorkInDarkModeAndInEveryLanguage(String language) throws Exception {
         try (var alice = new StudentFixture(folder, 390)) {
             furnish(alice);
@@ -219,7 +218,6 @@ class StudentLayoutTest {
     }
 
     @Test
-    @Tier.Release
     void planShapesDoNotCoverTheSeats() throws Exception {
         String plan = "{\"plan\":{\"shapes\":["
                 + "{\"kind\":\"WALL\",\"x\":200,\"y\":100,\"width\":8600,\"height\":7600,\"text\":\"Room <b>\"},"

@@ -8,6 +8,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the student pages offer only what works, and claim nothing that the server hasn't said. */
 @NeedsBrowser
 @PageFixture(height = 844)
+@Tier.Release
 class StudentPageAccuracyTest {
 
     /** Holds back or fails the reads that {@link #setReads} selects, also after a reload. */

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/running/tutorial.md word for word, with a real node. {@link ManualPictures} takes its pictures. */
 @NeedsBrowser
+@Tier.Release
 class TutorialIT {
 
     @Test

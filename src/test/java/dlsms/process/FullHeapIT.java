@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Fills the heap of one member, {@code n2}, through another that has plenty. */
-@Tier.All
+@Tier.Release
 class FullHeapIT {
 
     /** A file of this many accounts is small, and so is accepted until the heap is full. */

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the state of a new cluster right after its first start. */
-@Tier.All
+@Tier.Release
 class NewClusterIT {
 
     @Test

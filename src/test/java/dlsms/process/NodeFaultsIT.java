@@ -83,6 +83,7 @@ class NodeFaultsIT {
 
     /** Hashing a large state pauses a node for longer than the usual timeout of one attempt. */
     @Test
+    @Tier.Release
     void statusWaitsForTheHashOfAPausedNode() throws InterruptedException {
         RealNode leader = cluster.awaitLeader();
         RealNode follower = cluster.nodesExcept(leader).getFirst();
@@ -165,6 +166,7 @@ class NodeFaultsIT {
     }
 
     @Test
+    @Tier.Release
     void inARollingRestartEachNodeExitsWithZeroAndKnowsTheLeaderOnceReady() {
         var leaderFirst = Stream.concat(Stream.of(cluster.awaitLeader()), cluster.nodes().stream());
         for (RealNode node : leaderFirst.distinct().toList()) {
@@ -177,6 +179,7 @@ class NodeFaultsIT {
 
     /** The last node stops without a quorum, and the first one must become ready without it. */
     @Test
+    @Tier.Release
     void allNodesExitWithZeroAndStartAgainOneAfterTheOther() {
         cluster.nodes()
                 .forEach(node -> assertThat(node.terminate()).as(node.id()).isZero());
@@ -205,6 +208,7 @@ class NodeFaultsIT {
     }
 
     @Test
+    @Tier.Release
     void nodeExitsWithZeroOnSigtermDuringStartup() throws InterruptedException {
         load.stop();
         var node = cluster.node(0);
@@ -220,6 +224,7 @@ class NodeFaultsIT {
     }
 
     @Test
+    @Tier.Release
     void allCommandsReportAMissingMajorityWithoutWaitingForTheirTimeout() {
         load.stop();
         awaitGoodStatus();

@@ -21,7 +21,7 @@ class OperatorCasesIT {
     static final ClusterExtension extension = ClusterExtension.ofNodes(5, "--sample-data");
 
     @Test
-    @Tier.All
+    @Tier.Release
     void newLeaderTakesOverAndAcceptsWritesWhenTheLeaderFails() {
         var cluster = extension.cluster();
         cluster.awaitLeader();
@@ -58,7 +58,7 @@ class OperatorCasesIT {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void clusterKeepsWorkingWithoutAFollowerWhichCatchesUpAfterItsRestart() {
         var cluster = extension.cluster();
         var leader = cluster.awaitLeader();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sends each kind of HTTP request through a real proxy. Uses processes, because the proxy applies to a whole JVM. */
 @EnabledIf("dlsms.servers.CampusProxy#isThere")
-@Tier.All
+@Tier.Release
 class OutgoingProxyIT {
 
     @TempDir

@@ -107,6 +107,7 @@ class ProjectionIT {
 
     @Test
     @Order(1)
+    @Tier.Release
     void noSeatListIsStaleIfTheLeaderDiesBetweenCommitAndInvalidation() {
         stack.awaitProgress();
         load.awaitBusy();
@@ -142,6 +143,7 @@ class ProjectionIT {
 
     @Test
     @Order(3)
+    @Tier.Release
     void projectionContinuesIfTheLeaderDiesAtARandomByteOfItsTraffic() {
         for (int i = 0; i < KILLS; i++) {
             var point = Point.draw(random);
@@ -169,6 +171,7 @@ class ProjectionIT {
     /** The paused leader resumes its transaction after it has lost its leadership. */
     @Test
     @Order(4)
+    @Tier.Release
     void leaderThatIsPausedInATransactionDoesNotDisturbItsSuccessor() {
         holdInMidTransaction();
         var paused = stack.cluster().awaitLeader();
@@ -205,6 +208,7 @@ class ProjectionIT {
 
     @Test
     @Order(6)
+    @Tier.Release
     void dueReservationsAreSweptOnceDespiteLeaderChanges() {
         overdue.awaitSwept();
         stack.awaitProjected();
@@ -240,6 +244,7 @@ class ProjectionIT {
 
     @Test
     @Order(9)
+    @Tier.Release
     void seatListsStayCorrectIfRedisLosesOrCorruptsItsValues() {
         awaitRedisInUse();
         stack.redis().flush();
@@ -251,6 +256,7 @@ class ProjectionIT {
 
     @Test
     @Order(10)
+    @Tier.Release
     void seatListsStayCorrectIfRedisHangsIsSlowOrIsFull() {
         var redis = stack.redis();
         redis.pause();
@@ -290,6 +296,7 @@ class ProjectionIT {
     /** The standby misses the newest commits, as can happen with asynchronous replication. */
     @Test
     @Order(12)
+    @Tier.Release
     void promotedStandbyReceivesTheCommitsItMissed() {
         stack.awaitProjected();
         stack.cutReplication();

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests restarts, address changes, and disaster recovery with the exact commands of docs/runbook.md. Each test starts
  * from the cluster that the previous test left.
  */
-@Tier.All
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tier.Release
 class RecoveryIT {
 
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -145,7 +145,6 @@ class RecoveryIT {
 
     @Test
     @Order(5)
-    @Tier.Release
     void twoOfFiveNodesRecoverAndReturningOldNodesDoNotDisruptThem() throws IOException {
         cluster.nodes().forEach(RealNode::kill);
         folder = RealCluster.newFolder("Recovery");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the restore of the package, compose and the chart needs a newer folder or the operator's statement. */
-@Tier.All
+@Tier.Release
 class RestoreStepsIT {
 
     @TempDir

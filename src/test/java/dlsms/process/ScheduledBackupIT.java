@@ -57,6 +57,7 @@ class ScheduledBackupIT {
     }
 
     @Test
+    @Tier.Release
     void failedEncryptionLeavesNoPlainTextAndDeletesNoBackup() throws IOException {
         create(NIGHTLY_1, NIGHTLY_2);
         scripts.set("BACKUP_PUBLIC_KEYS", "age1mistyped");
@@ -65,6 +66,7 @@ class ScheduledBackupIT {
     }
 
     @Test
+    @Tier.Release
     void backupWithoutAPublicKeyIsKeptButNotUploaded() throws IOException {
         Files.writeString(folder.resolve("s3"), "#!/bin/sh\ntouch \"$0.called\"\n");
         scripts.set("BACKUP_S3", "http://127.0.0.1/backups");
@@ -87,6 +89,7 @@ class ScheduledBackupIT {
     }
 
     @Test
+    @Tier.Release
     void hourlyBackupsDisplaceOnlyHourlyBackups() throws IOException {
         create(NIGHTLY_1, HOURLY_1, NIGHTLY_2, HOURLY_2, MANUAL);
         String saved = backUp(backups.toString(), "2", "hourly");
@@ -95,6 +98,7 @@ class ScheduledBackupIT {
     }
 
     @Test
+    @Tier.Release
     void hourlyBackupsDoNotOutliveTheOldestNightlyBackup() throws IOException {
         create(NIGHTLY_1, HOURLY_1, NIGHTLY_2, HOURLY_2, MANUAL, ".failed");
         String saved = backUp(backups.toString(), "2");
@@ -114,6 +118,7 @@ class ScheduledBackupIT {
     }
 
     @Test
+    @Tier.Release
     void recentBackupsWithoutAMarkerExpireOnlyInTheInstallationThatMadeThem() throws IOException {
         String recent =
                 "dlsms-" + LocalDate.now(ZoneOffset.UTC).minusDays(1).toString().replace("-", "") + "T030000Z.backup";
@@ -130,6 +135,7 @@ class ScheduledBackupIT {
     }
 
     @Test
+    @Tier.Release
     void ownBackupsWithoutAMarkerAreRecognizedByTheirContent() throws IOException {
         backUp(backups.toString(), "1");
         for (String name : backups.toFile().list((_, name) -> name.startsWith("."))) {

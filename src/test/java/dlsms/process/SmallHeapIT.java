@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs a node with a small heap. */
-@Tier.All
+@Tier.Release
 class SmallHeapIT {
 
     private static final int SEATS = 6_000;

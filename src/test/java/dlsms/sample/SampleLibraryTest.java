@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import dlsms.http.WebNode;
 import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,6 +72,7 @@ class SampleLibraryTest {
     }
 
     @Test
+    @Tier.Release
     void atNightCityCampusIsClosedAndTheLawLibraryIsOpen(@TempDir Path folder) throws Exception {
         try (var alice = new StudentFixture(folder, 390);
                 var _ = startAt(alice, LocalTime.of(3, 0), 1)) {

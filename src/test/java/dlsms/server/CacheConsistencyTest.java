@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The test detects stale reads: it fails if {@code SeatLists} puts a constant version into its cache keys.
  */
-@Tier.All
+@Tier.Release
 class CacheConsistencyTest {
 
     private static final String BRANCH = "Main Library";

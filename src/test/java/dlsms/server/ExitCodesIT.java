@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks with real processes that each fatal error has its own exit code and a one-line message. */
-@Tier.All
+@Tier.Release
 class ExitCodesIT {
 
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(180);

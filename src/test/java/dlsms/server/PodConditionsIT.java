@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs real processes under the conditions of a pod. bin/check-kubernetes runs them in real pods. */
-@Tier.All
+@Tier.Release
 class PodConditionsIT {
 
     private static final Duration WITHIN = Duration.ofMinutes(5);

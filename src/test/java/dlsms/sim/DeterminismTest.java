@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a seed produces the same run on any machine, so that failures can be replayed. */
-@Tier.All
+@Tier.Release
 class DeterminismTest {
     private static final long FROM = 100;
     private static final long TO = FROM + Tier.repetitions(6) - 1;

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts the current version on the folders of clusters that each release left when it was killed under load. */
+@Tier.Release
 class KilledClusterIT {
 
     @Test
-    @Tier.All
     void clusterOfThePreviousReleaseKeepsEveryAcknowledgedWrite() {
         assertOpens(ReleasedVersion.PREVIOUS);
     }
@@ -36,7 +36,6 @@ class KilledClusterIT {
 
     @ParameterizedTest
     @MethodSource("otherReleases")
-    @Tier.Release
     void clusterOfAnotherReleaseKeepsEveryAcknowledgedWrite(ReleasedVersion version) {
         assertOpens(version);
     }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the reports of the previous release with those after an upgrade, and after later changes. */
-@Tier.All
+@Tier.Release
 class PastReportsUpgradeIT {
 
     private static final Instant UPGRADE = Instant.parse("2026-11-10T09:00:00Z");

@@ -53,7 +53,7 @@ class StoredLibraryIT {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void backupOfThePreviousReleaseOpensWithEqualValues() throws GeneralSecurityException {
         backupOpensWithEqualValues(() -> StoredLibrary.of(PREVIOUS));
     }

@@ -32,8 +32,7 @@ class TermTest {
     private static final int SEEDS_MAX = 40;
 
     /** Seeds of each style of rules that together use everything. If a change makes them miss, more are tried. */
-    private static final List<Integer> COVERING_SEEDS =
-            List.of(1, 2, 3, 4, 5, 6, 8, 11, 12, 13, 33, 46);
+    private static final List<Integer> COVERING_SEEDS = List.of(1, 2, 3, 4, 5, 6, 8, 11, 12, 13, 33, 46);
 
     private static final int COVERAGE_SEEDS_MAX = 150;
 
@@ -123,7 +122,7 @@ class TermTest {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void judgeFindsUnequalChancesInAWholeTerm() {
         assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 33, TermSpec.WHOLE_TERM_DAYS);
     }

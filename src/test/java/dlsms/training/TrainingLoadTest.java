@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tier.All
+@Tier.Release
 class TrainingLoadTest {
 
     private static final int ROUNDS = 5;

@@ -25,7 +25,7 @@ class LotProperties {
     private static final double DEVIATIONS_MAX = 6;
 
     @Property(tries = 6)
-    @Tier.All
+    @Tier.Release
     void chanceOfComingFirstIsProportionalToTicketWeight(@ForAll long seed) {
         var dice = new Random(seed);
         List<Ticket> tickets = tickets(dice, dice.nextInt(2, 7), 1);
@@ -34,7 +34,7 @@ class LotProperties {
 
     /** The announced weights are 1, 2, 3 and 4, but one ticket enters the draw with a weight that is off by one. */
     @Example
-    @Tier.All
+    @Tier.Release
     void fairnessCheckDetectsAWrongWeight() {
         List<Ticket> announced = IntStream.rangeClosed(1, 4)
                 .mapToObj(weight -> new Ticket("T" + weight, weight, List.of(), true))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A librarian of a strict installation, in a real browser and with {@code oathtool} as the app, on three nodes. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tier.All
+@Tier.Release
 class SecondFactorIT {
 
     private static final String OATHTOOL = System.getProperty("dlsms.oathtool", "/usr/bin/oathtool");

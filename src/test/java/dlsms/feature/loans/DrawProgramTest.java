@@ -24,7 +24,7 @@ class DrawProgramTest {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void pythonVerifierMatchesTheRulesAfterRandomCommands(@TempDir Path folder) throws Exception {
         long first = Long.getLong("dlsms.seed", System.nanoTime());
         var draws = new LinkedHashSet<String>();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the size of the projector's transactions, as observed by triggers in PostgreSQL. */
-@Tier.All
+@Tier.Release
 class TransactionSizesTest {
 
     private static final int BYTES = 500;

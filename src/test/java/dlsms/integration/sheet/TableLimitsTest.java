@@ -74,7 +74,7 @@ class TableLimitsTest {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void rowLimitCountsOnlyDataRows() {
         String full = "Title\nid\n\n" + numbered(250_000, "#\n") + ",\n";
         List<SheetFile.Line> lines = lines(csv(full));
@@ -100,7 +100,7 @@ class TableLimitsTest {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void distantCellsAreRefusedUnlessEmpty() {
         assertRefused(FileLimit.COLUMNS, workbook(row("<c r='ZZZZZZZZZZ2'><v>1</v></c>")));
         assertThat(lines(workbook(row(SHARED + "<c r='XFD2' s='1'/>")))).hasSize(1);
@@ -124,7 +124,7 @@ class TableLimitsTest {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void oversizedWorkbookStructureIsRefused() {
         assertRefused(FileLimit.SHEETS, workbook("", Workbooks.WORKBOOK, "<a>" + "<sheet/>".repeat(257)));
         assertRefused(FileLimit.STYLES, workbook("", Workbooks.STYLES, "<a><cellXfs>" + "<xf/>".repeat(65_537)));
@@ -136,7 +136,7 @@ class TableLimitsTest {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void sharedStringCountsEachTimeItIsUsed() {
         String strings = "<sst><si><t>" + "x".repeat(30_000) + "</t></si></sst>";
         assertRefused(FileLimit.ROW_CHARS, workbook(row(SHARED.repeat(4)), Workbooks.STRINGS, strings));

@@ -55,7 +55,7 @@ class ClientIsolationTest {
     }
 
     @Test
-    @Tier.All
+    @Tier.Release
     void thousandConnectionsAreAllServed() throws Exception {
         List<ManagedChannel> channels = new ArrayList<>();
         try {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that one address cannot exhaust the public port, and that the node reports when several addresses do. */
-@Tier.All
+@Tier.Release
 class FullPortTest {
 
     @TempDir

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends more than twice the writes that a node can handle. Its disk takes 2 ms per entry, or at most 500 a second. */
-@Tier.All
+@Tier.Release
 class OverloadTest {
 
     private static final Duration EACH_ENTRY = Duration.ofMillis(2);

@@ -43,7 +43,7 @@ class RequestSizeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"identity", "gzip"})
-    @Tier.All
+    @Tier.Release
     void onlySpreadsheetsMayExceedTheUsualLimit(String compression) {
         assertThat(preview(compression).getAdded()).isEqualTo(10_000);
         assertThatThrownBy(() -> OpeningHoursServiceGrpc.newBlockingStub(
