@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests commands that finish without reaching a cluster. */
+@Tier.All
 class CommandLineTest {
 
     private final StringWriter out = new StringWriter();
@@ -153,7 +154,6 @@ class CommandLineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "--help", "-h", "--version", "--help status", "seat --help", "seat list --help", "sttus"})
-    @Tier.All
     void lazyAndFullCommandLinesPrintTheSameOutput(String arguments) {
         String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ");
         int code = run(words);
@@ -178,7 +178,6 @@ class CommandLineTest {
         "reservation ca, cancel",
         "status --js, --json"
     })
-    @Tier.All
     void bashCompletesCommandsAndOptions(String typed, String completed) throws Exception {
         Path script = folder.resolve("completion");
         assertThat(run("completion", "bash")).isZero();

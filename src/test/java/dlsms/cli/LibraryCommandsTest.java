@@ -11,6 +11,7 @@ import dlsms.client.ClientSettings;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
 import dlsms.core.model.value.Times;
+import dlsms.tier.Tier;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.CreateApiKeyRequest;
 import dlsms.wire.v1.CreateSessionRequest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the staff's commands for seats, reservations and users, on a real node. */
+@Tier.All
 class LibraryCommandsTest {
 
     private static final int SEATS = 50; // in the sample data

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.browser.Browser;
 import dlsms.server.config.NodeOption;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sets up a node that has no accounts and no mail server. */
+@Tier.All
 class NewInstallationTest {
 
     private static final Map<NodeOption, String> EMPTY = Map.of(NodeOption.SAMPLE_DATA, "false");

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.server.config.NodeOption;
 import dlsms.server.exit.ExitCode;
+import dlsms.tier.Tier;
 import dlsms.wire.v1.DataPlace;
 import dlsms.wire.v1.PrivacyRecord;
 import java.net.InetAddress;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that print the record of processing activities and export a user's data. */
+@Tier.All
 class PrivacyCommandTest {
 
     private static CliTestNode start(Path folder, Map<NodeOption, String> options) {

@@ -3,6 +3,7 @@ package dlsms.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that try, set, list and remove booking rules with dates and lists, on a real node. */
+@Tier.All
 class RulesCommandTest {
 
     private static final String WINTER = "\"first_day\": \"2027-01-18\", \"last_day\": \"2027-02-12\"";

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.feature.account.StrictOidcProvider;
 import dlsms.net.tls.CertificateAuthority;
 import dlsms.server.config.NodeOption;
+import dlsms.tier.Tier;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that administrators learn of wrong sign-in settings and expiring certificates before users are affected. */
+@Tier.All
 class SignInCommandTest {
 
     @TempDir

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dlsms.browser.Browser;
 import dlsms.server.config.NodeOption;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how an operator adds a webhook to a real node, sees its receiver fail, and resends the messages. */
+@Tier.All
 class WebhookCommandTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -2,6 +2,7 @@ package dlsms.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node serves the whole manual without sign-in, and nothing else from its jar. */
+@Tier.All
 class HelpPagesTest extends SingleNodeTestBase {
 
     private static final Path DOCS = Path.of("docs");

@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import dlsms.http.OpenApiSchemas.Usage;
+import dlsms.tier.Tier;
 import io.vertx.core.http.HttpMethod;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the server requires exactly the fields that the OpenAPI document marks as required. */
+@Tier.All
 class RequiredFieldsTest {
 
     private static WebNode node;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.core.model.value.Role;
 import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.TlsFolder;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the pages and the API over HTTPS, as browsers on other machines use them. */
+@Tier.All
 class SecureHttpTest {
 
     private static final String SIGN_IN = "{\"student_id\":\"S2021001\",\"password\":\"password123\",\"cookie\":true}";

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a single-node cluster inside this JVM. */
+@Tier.All
 class ServerTest {
 
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(30);
@@ -224,7 +225,6 @@ class ServerTest {
     }
 
     @Test
-    @Tier.All
     void firstStaffAccountIsCreatedOnceWithItsPassword() throws Exception {
         server.close();
         Path password = Files.writeString(folder.resolve("password"), "correct horse\n");

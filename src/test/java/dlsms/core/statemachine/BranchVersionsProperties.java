@@ -9,6 +9,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Checks that two nodes with the same version of a branch show the same seats. */
+@Tier.All
 class BranchVersionsProperties {
 
     private static final int STEPS = 250;
@@ -24,7 +25,6 @@ class BranchVersionsProperties {
 
     /** The property proves nothing about a kind of change that the random commands never cause. */
     @Example
-    @Tier.All
     void randomCommandsCoverEveryKindOfBranchChange() {
         var seen = new VersionedNodes.Seen();
         for (long seed = 1; seed <= 20; seed++) {

@@ -7,6 +7,7 @@ import dlsms.engine.raft.NodeId;
 import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.SecurePorts;
 import dlsms.net.tls.TlsFolder;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests three nodes that authenticate each other with TLS certificates. */
+@Tier.All
 class SecurePeersTest {
 
     private static final String HOST = "127.0.0.1";

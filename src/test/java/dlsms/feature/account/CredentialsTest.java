@@ -22,6 +22,7 @@ import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
+import dlsms.tier.Tier;
 import dlsms.wire.library.CreateReservationRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a credential never gains rights, and that issuing one is recorded. */
+@Tier.All
 class CredentialsTest extends SingleNodeTestBase {
 
     private static final String ADMINISTRATOR = "{'staff_of':{'role':'ADMINISTRATOR'}}";

@@ -13,6 +13,7 @@ import dlsms.http.WebNode;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.ResetCodes;
 import dlsms.service.Call;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tier.All
 class PasswordResetTest extends SingleNodeTestBase {
 
     private static final String ID = "S2021001";

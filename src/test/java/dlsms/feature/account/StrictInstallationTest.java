@@ -12,6 +12,7 @@ import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.StrictMode;
 import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
+import dlsms.tier.Tier;
 import dlsms.wire.library.AddStaffRequest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the limits of {@code --strict} and the second factor. {@link SecondFactorIT} uses a real authenticator. */
+@Tier.All
 class StrictInstallationTest {
 
     private WebNode node;

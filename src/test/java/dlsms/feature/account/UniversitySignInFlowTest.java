@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests sign-in through the university's identity provider, in a library that has no student passwords. */
+@Tier.All
 class UniversitySignInFlowTest {
 
     private static final String STATUS = "return (await fetch('/v1/sessions/current')).status";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.value.MessageChannel;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the daily checks of three nodes with a simulated clock, network and mail server. */
+@Tier.All
 class DailyChecksTest {
 
     private static final List<String> NAMES = List.of("n1", "n2", "n3");

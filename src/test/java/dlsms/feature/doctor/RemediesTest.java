@@ -16,6 +16,7 @@ import dlsms.process.Tool;
 import dlsms.service.Call;
 import dlsms.service.TestNode;
 import dlsms.service.grpc.GrpcTestNode;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Causes findings on a real node, does exactly what they say, and checks that this resolves them. */
+@Tier.All
 class RemediesTest {
 
     private static final String BEFORE_COMMAND = ", run: ";

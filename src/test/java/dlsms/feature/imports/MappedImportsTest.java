@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tier.All
 class MappedImportsTest {
 
     private static final String PLACE = "'fixed_values':{'branch':'Elm','area':'%s'}";

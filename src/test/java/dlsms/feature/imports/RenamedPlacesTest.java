@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import dlsms.feature.loans.AllocationFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library "Lane" is now "Harbour", and its "Reading Room" is now the "Great Hall". */
+@Tier.All
 class RenamedPlacesTest {
 
     private static final String AREAS = "/v1/branches/Lane/areas";

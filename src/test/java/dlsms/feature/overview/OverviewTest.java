@@ -13,6 +13,7 @@ import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Readiness;
+import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@Tier.All
 class OverviewTest extends SingleNodeTestBase {
 
     private static final String PATH = "/v1/users/me/overview";

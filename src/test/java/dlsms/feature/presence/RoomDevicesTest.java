@@ -11,6 +11,7 @@ import com.google.gson.JsonObject;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
 import dlsms.integration.sheet.calendar.ValidCalendar;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a room's door lock and calendars over HTTP. The cards A1, B2 and C3 belong to Alice, Bob and Charlie. */
+@Tier.All
 class RoomDevicesTest {
 
     private static final int CHARLIE = 3;

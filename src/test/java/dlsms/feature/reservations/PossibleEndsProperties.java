@@ -11,6 +11,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /** Compares the ends of walk-ins, longer stays and moves with a search of every minute, and takes one of them. */
+@Tier.All
 class PossibleEndsProperties {
 
     private static final int ROUNDS = 4;

@@ -10,6 +10,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
+import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@Tier.All
 class ReservationsOverHttpTest extends SingleNodeTestBase {
 
     private Instant now;

@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
+import dlsms.tier.Tier;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Ada and Bob have the desks of the areas Upper and Middle. Ground has two equal desks, which are free. */
+@Tier.All
 class ClosedAreasOverHttpTest extends SingleNodeTestBase {
 
     private JsonCalls staff;

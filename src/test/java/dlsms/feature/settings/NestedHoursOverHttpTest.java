@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
+import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The hours of a library and of its areas, set together. Days are counted from next Monday. */
+@Tier.All
 class NestedHoursOverHttpTest extends SingleNodeTestBase {
 
     private static final String WEEKDAYS = "'MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY'";

@@ -11,6 +11,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.value.Level;
 import dlsms.core.rules.Library;
+import dlsms.tier.Tier;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.BitSet;
@@ -24,6 +25,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /** Edits the hours of nested places at random. */
+@Tier.All
 class NestedHoursProperties {
 
     private static final LocalDate FIRST_DAY = LocalDate.parse("2026-03-09");

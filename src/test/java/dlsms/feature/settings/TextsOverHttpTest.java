@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
+import dlsms.tier.Tier;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the library's own texts and the translated names of places. */
+@Tier.All
 class TextsOverHttpTest extends SingleNodeTestBase {
 
     static final String WELSH = """

@@ -15,6 +15,7 @@ import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FailureExplainer;
 import dlsms.server.exit.FatalCondition;
 import dlsms.server.tools.RebuildTool;
+import dlsms.tier.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts real nodes on folders of the previous level and of an outdated one. */
+@Tier.All
 class ConversionAtStartTest {
 
     private static final Duration SOON = Duration.ofMinutes(1);

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tier.All
 class ConversionToolTest {
 
     private static final String POSITIONS = "n1=4.3,n2=4.5+2,n3=4.4+3";
@@ -104,7 +105,6 @@ class ConversionToolTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tier.All
     void killedConversionLosesNothingAndCanBeRunAgain(FolderConversion.Step lastStep) {
         StoppedFolder before = StoppedFolder.read(folder);
 

@@ -8,6 +8,7 @@ import dlsms.net.tls.CertificateAuthority;
 import dlsms.server.config.NodeOption;
 import dlsms.server.exit.FatalCondition;
 import dlsms.servers.TokenService;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that each refusal of Microsoft 365 is explained by its real cause. */
+@Tier.All
 class MicrosoftMailTest {
 
     private static final String SIGN_IN_FAILED = "535 5.7.139 Authentication unsuccessful, ";

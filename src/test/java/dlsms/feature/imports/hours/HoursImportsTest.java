@@ -16,6 +16,7 @@ import dlsms.integration.sheet.Mapping;
 import dlsms.service.Call;
 import dlsms.service.FailureException;
 import dlsms.service.TestNode;
+import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tier.All
 class HoursImportsTest {
 
     private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");

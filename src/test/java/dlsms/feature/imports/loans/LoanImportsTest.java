@@ -6,6 +6,7 @@ import dlsms.core.model.value.Role;
 import dlsms.feature.imports.ImportExportClient;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tier.All
 class LoanImportsTest {
 
     private static final String TITLES = "branch,area,label,student_id,first_day,last_day,key,key_status,kind,broken\n";

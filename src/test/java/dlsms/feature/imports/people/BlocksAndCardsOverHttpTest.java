@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which blocks and cards an import of people may change. */
+@Tier.All
 class BlocksAndCardsOverHttpTest {
 
     private WebNode node;

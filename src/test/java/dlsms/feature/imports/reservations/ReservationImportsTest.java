@@ -25,6 +25,7 @@ import dlsms.feature.reservations.BranchReservations;
 import dlsms.feature.reservations.ReservationFilter;
 import dlsms.feature.reservations.ReservationProtos;
 import dlsms.integration.sheet.SheetWriter;
+import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tier.All
 class ReservationImportsTest extends ReservationImportFixture {
 
     @Test

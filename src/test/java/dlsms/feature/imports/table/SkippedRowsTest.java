@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports the valid rows of each kind of table, and then the corrected file of the others. */
+@Tier.All
 class SkippedRowsTest {
 
     private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
@@ -138,7 +139,6 @@ class SkippedRowsTest {
     }
 
     @Test
-    @Tier.All
     void nothingIsImportedIfTheFileOfSkippedRowsWouldBeTooLarge() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("label", "start", "end", "remark"));
@@ -273,7 +273,6 @@ class SkippedRowsTest {
     }
 
     @Test
-    @Tier.All
     void refusedRowsAreNotSearchedOnceTooManyAreInvalid() {
         String invalid = IntStream.rangeClosed(0, SkippedRows.ROWS_MAX)
                 .mapToObj(",Oak,Hall,X%d,maybe\n"::formatted)

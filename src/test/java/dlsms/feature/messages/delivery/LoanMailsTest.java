@@ -29,6 +29,7 @@ import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.integration.language.Translations;
 import dlsms.service.Call;
+import dlsms.tier.Tier;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -55,6 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks the emails to applicants and holders with a real mail server, and that staff and webhooks learn no ticket
  * before the draw.
  */
+@Tier.All
 class LoanMailsTest {
 
     private final GreenMail mailServer = MailServers.of("smtp");

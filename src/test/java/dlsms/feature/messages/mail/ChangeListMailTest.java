@@ -14,6 +14,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Changes;
 import dlsms.feature.messages.delivery.MessageProducerFixture;
 import dlsms.service.Call;
+import dlsms.tier.Tier;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
 import java.net.URI;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests with a real SMTP server that a list of changes sends each person one email. */
+@Tier.All
 class ChangeListMailTest extends MessageProducerFixture {
 
     private static final int RESERVATIONS = 20;

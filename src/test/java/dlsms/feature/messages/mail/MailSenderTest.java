@@ -12,6 +12,7 @@ import dlsms.feature.messages.delivery.DeliveryResult.TemporaryFailure;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.net.tls.CertificateAuthority;
 import dlsms.net.tls.ServerTrust;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests email delivery against a server that imitates the behaviour of university mail servers. */
+@Tier.All
 class MailSenderTest {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
