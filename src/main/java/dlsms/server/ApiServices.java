@@ -131,7 +131,7 @@ public record ApiServices(
                 new ImportApi(
                         gateway,
                         imports,
-                        useCases.noticeList(),
+                        useCases.noticeList()::usersNotifiedOfLoanEnd,
                         access.logIns().signInMethods().isStrict(),
                         channels),
                 new ReportApi(useCases.reports()),

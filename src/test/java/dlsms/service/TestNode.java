@@ -152,7 +152,7 @@ public final class TestNode implements AutoCloseable {
         audit = new AuditLog(gateway, upkeep.projections(), new OutboxSearch(new Outbox(database)));
         messageQueues = new MessageQueues(gateway, personalNotices(), Optional.empty());
         importQueue = new ImportQueue(gateway, new Gate(TrustedProxies.parse(TrustedProxies.NONE), 1_024).permits());
-        imports = new Imports(gateway, importQueue, useCases.noticeList(), false);
+        imports = new Imports(gateway, importQueue, useCases.noticeList()::usersNotifiedOfLoanEnd, false);
         exports = new TableExports(gateway, importQueue);
         expiryScheduler = new ExpiryScheduler(gateway);
         bootstrap = new Bootstrap(gateway, () -> wanted);

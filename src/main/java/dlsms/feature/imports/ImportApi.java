@@ -3,12 +3,12 @@ package dlsms.feature.imports;
 import com.google.api.HttpBody;
 import com.google.protobuf.UnsafeByteOperations;
 import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.reservations.ReservationExport;
 import dlsms.feature.imports.table.ImportOptions;
 import dlsms.feature.imports.table.ImportProgress;
 import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.imports.table.Upload;
-import dlsms.feature.notices.NoticeList;
 import dlsms.feature.settings.RecipientProtos;
 import dlsms.integration.sheet.Mapping;
 import dlsms.service.Blocking;
@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Implements the gRPC service dlsms.v1.ImportService. */
 public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
@@ -50,10 +51,10 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public ImportApi(
             Gateway gateway,
             ImportQueue queue,
-            NoticeList notices,
+            Supplier<Set<UserId>> notifiedOfLoanEnd,
             boolean isStrict,
             Set<MessageChannel> messageChannels) {
-        this.imports = new Imports(gateway, queue, notices, isStrict);
+        this.imports = new Imports(gateway, queue, notifiedOfLoanEnd, isStrict);
         this.exports = new TableExports(gateway, queue);
         this.queue = queue;
         this.messageChannels = messageChannels;

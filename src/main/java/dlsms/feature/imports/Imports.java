@@ -1,6 +1,7 @@
 package dlsms.feature.imports;
 
 import dlsms.core.model.User;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.hours.HoursImports;
 import dlsms.feature.imports.loans.LoanImports;
 import dlsms.feature.imports.people.PeopleTable;
@@ -15,7 +16,6 @@ import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.ImportTable;
 import dlsms.feature.imports.table.TableImport;
 import dlsms.feature.imports.table.Upload;
-import dlsms.feature.notices.NoticeList;
 import dlsms.integration.auth.StrictMode;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
@@ -26,6 +26,7 @@ import java.nio.charset.Charset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Imports spreadsheets of all kinds. Thread-safe. */
@@ -33,13 +34,13 @@ public final class Imports {
 
     private final Gateway gateway;
     private final ImportQueue queue;
-    private final NoticeList notices;
+    private final LoanImports loans;
     private final PeopleTable people;
 
-    public Imports(Gateway gateway, ImportQueue queue, NoticeList notices, boolean isStrict) {
-        this.notices = notices;
+    public Imports(Gateway gateway, ImportQueue queue, Supplier<Set<UserId>> notifiedOfLoanEnd, boolean isStrict) {
         this.gateway = gateway;
         this.queue = queue;
+        this.loans = new LoanImports(notifiedOfLoanEnd);
         this.people = isStrict ? new PeopleTable(StrictMode.IMPORT_CODE_LIFETIME_DAYS) : new PeopleTable();
     }
 
@@ -59,7 +60,7 @@ public final class Imports {
             case SEATS -> job.read(new SeatTable()::forLibrary);
             case OPENING_HOURS -> new HoursImports();
             case BOOKING_RULES -> new RuleImports(gateway);
-            case LOANS -> new LoanImports(notices::usersNotifiedOfLoanEnd);
+            case LOANS -> loans;
             case RESERVATIONS -> new ReservationImports(gateway);
         };
     }

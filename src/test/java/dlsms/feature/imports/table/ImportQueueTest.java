@@ -66,7 +66,7 @@ class ImportQueueTest {
     void start(@TempDir Path folder) {
         one = TestNode.withSampleData(folder);
         queue = new ImportQueue(one.gateway, permits);
-        imports = new Imports(one.gateway, queue, one.useCases.noticeList(), false);
+        imports = new Imports(one.gateway, queue, one.useCases.noticeList()::usersNotifiedOfLoanEnd, false);
     }
 
     @AfterEach
