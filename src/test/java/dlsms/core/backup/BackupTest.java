@@ -32,7 +32,6 @@ import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
 import dlsms.engine.raft.NodeId;
-import dlsms.tier.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -53,7 +52,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a restore reproduces the backed-up state in a new cluster, and that corrupt backups are refused. */
-@Tier.All
 class BackupTest {
 
     private static final Instant NOON = Instant.parse("2026-11-02T12:00:00Z");

@@ -14,7 +14,6 @@ import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.MembershipAt;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.SnapshotMeta;
-import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a snapshot transfers the state of one point in time, either completely or not at all. */
-@Tier.All
 class SnapshotTest {
 
     private static final int ENTRIES = 400;

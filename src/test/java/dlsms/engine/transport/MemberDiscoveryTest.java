@@ -9,7 +9,6 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
 import dlsms.engine.raft.NodeId;
 import dlsms.process.FreePorts;
-import dlsms.tier.Tier;
 import dlsms.wire.raft.HelloRequest;
 import dlsms.wire.raft.HelloResponse;
 import dlsms.wire.raft.RaftServiceGrpc;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests how nodes with empty data folders discover the membership. Node N has the disk number 100 + N. */
-@Tier.All
 class MemberDiscoveryTest {
 
     private static final TransportSettings.Limits LIMITS = TransportSettings.Limits.of(1 << 20, 1 << 20);

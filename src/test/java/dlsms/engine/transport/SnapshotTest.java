@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.NodeId;
-import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests sending snapshots from n1 to n2 in a running cluster. n2 is reached through a {@link BlockableProxy}. */
-@Tier.All
 class SnapshotTest {
 
     private static final NodeId N2 = new NodeId("n2");

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.NodeId;
-import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Known bug 24: one unreachable peer must not delay messages to the others. */
-@Tier.All
 class UnreachablePeerTest {
 
     private static final NodeId N3 = new NodeId("n3");

@@ -23,7 +23,6 @@ import dlsms.core.rules.AllocatedBytes;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Student;
-import dlsms.tier.Tier;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Test;
  * A node answers no requests while it closes a day, so the work must grow with the sum of seats and waiting users, not
  * with their product. The test measures allocated bytes, which don't depend on the speed of the machine.
  */
-@Tier.All
 class LargeClosureTest {
 
     private static final int SEATS = 5_000;
