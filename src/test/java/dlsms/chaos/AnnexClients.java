@@ -50,8 +50,8 @@ final class AnnexClients {
         this.ledger = receipts;
     }
 
-    List<Thread> start(Duration lasts, int slowdown, BooleanSupplier isOver) {
-        long pauseNanos = Math.max(PAUSE_MIN.toNanos() * slowdown, lasts.toNanos() / VISITS_MAX);
+    List<Thread> start(Duration lasts, BooleanSupplier isOver) {
+        long pauseNanos = Math.max(PAUSE_MIN.toNanos(), lasts.toNanos() / VISITS_MAX);
         return Stream.<Runnable>of(this::visitWithCode, this::visitThroughGate, this::meetInRoom)
                 .map(visit -> Thread.ofPlatform().name("annex").daemon().start(() -> repeat(visit, pauseNanos, isOver)))
                 .toList();

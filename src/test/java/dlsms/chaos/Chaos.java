@@ -131,7 +131,7 @@ public final class Chaos implements Callable<Integer> {
     private int run() {
         System.out.println("seed: " + seed);
         var lasts = Duration.ofMillis((long) (minutes * 60_000));
-        var report = new ChaosRun(new ChaosRun.Settings(seed, lasts, faults, 1)).run();
+        var report = new ChaosRun(new ChaosRun.Settings(seed, lasts, faults)).run();
         report.lines().forEach(System.out::println);
         report.violations().forEach(System.out::println);
         return report.violations().isEmpty() ? 0 : 1;

@@ -34,9 +34,8 @@ final class ChaosRun {
 
     /**
      * @param faults the faults to inject; those that this machine does not support are skipped
-     * @param slowdown the factor by which the clients' pauses are lengthened, to save CPU time; 1 for the full load
      */
-    record Settings(long seed, Duration duration, List<Fault> faults, int slowdown) {}
+    record Settings(long seed, Duration duration, List<Fault> faults) {}
 
     /** @param violations the violations found; empty if there are none */
     record Report(List<String> lines, List<String> violations) {}
@@ -82,8 +81,7 @@ final class ChaosRun {
         var ledger = new DeskLedger();
         var dueMails = new ExpectedMails();
         var clients = new ArrayList<>(startClients(cluster));
-        clients.addAll(new AnnexClients(annex, calls, receipts)
-                .start(settings.duration(), settings.slowdown(), () -> stopped));
+        clients.addAll(new AnnexClients(annex, calls, receipts).start(settings.duration(), () -> stopped));
         clients.addAll(new DeskClients(desk, ledger, dueMails).start(settings.duration(), () -> stopped));
         trouble.injectFor(settings.duration());
         trouble.healAll();
@@ -126,7 +124,7 @@ final class ChaosRun {
                 * HistoryRecorder.SEATS
                 / settings.duration().toSeconds();
         double callsPerSecondMax = reservationsPerSecond * 3;
-        return Duration.ofMillis(Math.max(10L * settings.slowdown(), (long) (2000 * CLIENTS / callsPerSecondMax)));
+        return Duration.ofMillis(Math.max(10L, (long) (2000 * CLIENTS / callsPerSecondMax)));
     }
 
     private void awaitWrites() {

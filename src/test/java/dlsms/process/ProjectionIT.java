@@ -312,6 +312,7 @@ class ProjectionIT {
     @Test
     @Order(13)
     void postgresFinallyMatchesEachNodesDiskAndHasEveryAcknowledgedWriteOnce() {
+        overdue.awaitSwept();
         stopLoad();
         load.assertEachWriteAppliedOnce();
         stack.awaitProjected();
