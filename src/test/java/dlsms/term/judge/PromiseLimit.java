@@ -32,7 +32,7 @@ public enum PromiseLimit {
     LATE_DRAW(7, "An outage, a new release time or a new time zone can delay the draw."),
     ERASED_ACCOUNT(7, "An erased account gets no messages."),
 
-    IMPORTS(8, "An import that adds reservations or loans sends no message, unless it corrects what you were told."),
+    IMPORTS(8, "Imports don't announce new reservations. They announce new loans only to people whose loan ends."),
     OWN_CHANGES(8, "By default, your own changes send no message, except to update an emailed calendar entry."),
 
     AREA_CONDITIONS(

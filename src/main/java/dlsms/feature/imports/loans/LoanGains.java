@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides who is notified of the days that an import gives them. Most holders know their loans from the old system.
- * Only those are notified who would otherwise believe that their loan is over, or ends earlier.
+ * Only those are notified who would otherwise believe that their loan is over, ends earlier or starts later.
  */
 final class LoanGains {
 
@@ -77,14 +77,20 @@ final class LoanGains {
     private boolean needsNotice(LoanPlace place, ImportLoans.Row row) {
         Optional<Loan> stored = storedLoan(row);
         LocalDate last = row.days().last();
-        boolean givesDays = !last.isBefore(today(place))
-                && stored.stream()
-                        .allMatch(loan -> last.isAfter(loan.term().days().last()));
+        if (last.isBefore(today(place))) {
+            return false;
+        }
+        boolean endsLater =
+                stored.stream().allMatch(loan -> last.isAfter(loan.term().days().last()));
         // A loan that grows while another at its place is deleted may only join the two.
         boolean isReplacement = lostPlacesByHolder.getOrDefault(row.user(), Set.of()).stream()
                 .anyMatch(lost -> stored.isEmpty() || lost != place.number());
         boolean wasOver = stored.filter(loan -> loan.isOver(snapshot.now())).isPresent();
-        return givesDays && (isReplacement || wasOver || notifiedOfEnd.contains(row.user()));
+        boolean startsEarlier = stored.map(loan -> loan.term().days().first())
+                .filter(first ->
+                        first.isAfter(today(place)) && row.days().first().isBefore(first))
+                .isPresent();
+        return startsEarlier || endsLater && (isReplacement || wasOver || notifiedOfEnd.contains(row.user()));
     }
 
     private Optional<Loan> storedLoan(ImportLoans.Row row) {

@@ -75,10 +75,13 @@ const isLatestPeriod = (notice, laterNotices) =>
 /** @param {Notice} notice */
 const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.loan_id);
 
-/** Whether a new loan has given the place back. @type {Check} */
+/** Whether a new loan has given the place back, unless the same change lends it only from a later day. @type {Check} */
 const isLentAgain = (notice, laterNotices) =>
   laterNotices.some(
-    (each) => each.kind === 'LOAN_MADE' && each.place_id === notice.place_id && loanOf(each)?.state !== 'UPCOMING',
+    (each) =>
+      each.kind === 'LOAN_MADE'
+      && each.place_id === notice.place_id
+      && (each.create_time !== notice.create_time || loanOf(each)?.state !== 'UPCOMING'),
   );
 
 /** @param {Notice} notice */

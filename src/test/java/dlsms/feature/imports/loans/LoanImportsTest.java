@@ -205,6 +205,16 @@ class LoanImportsTest {
         assertThat(noticeKinds()).startsWith("LOAN_MADE");
     }
 
+    @Test
+    void holderIsNotifiedIfAPostponedStartIsRestored() {
+        take("L1,S2021001,{-9},{60}");
+        take("L1,S2021001,{10},{60}");
+
+        assertThat(take("L1,S2021001,{-9},{60}")).contains(DONE);
+
+        assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_MADE");
+    }
+
     private List<String> noticeKinds() {
         return new JsonCalls(node, node.token(1, Role.STUDENT))
                 .get("/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
