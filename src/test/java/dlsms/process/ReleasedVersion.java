@@ -15,7 +15,7 @@ public enum ReleasedVersion {
     FIFTH("ed8f78a41fb3b4553b563fa753f37a0ef54da80f", 4),
     SIXTH("fe1f69eebda8726f9fe78bc3d53d0a9fcc6642a5", 5),
     SEVENTH("9f65820ff767fde62c438176ffa956556e67b6c1", 6),
-    EIGHTH("8bf6f25b4f79de1f62eadc40ad1a40584f3a1be2", 7);
+    EIGHTH("4398a30c793139d3fbcea5bc1a87b07a1fa1b5ca", 7);
 
     /**
      * The release at {@code Level.OLDEST}, from which a cluster upgrades node by node. It is the only one that
