@@ -77,6 +77,7 @@ final class PageBundles {
                     "SEAT_HAS_RESERVATIONS",
                     "PLACE_IN_USE",
                     "PLACE_NAME_TAKEN",
+                    "PREVIEW_OUTDATED",
                     "OWN_ACCOUNT",
                     "ACCOUNT_KIND_FIXED",
                     "REASON_NEEDED",

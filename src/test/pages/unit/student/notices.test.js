@@ -35,11 +35,15 @@ test('only the latest end of a loan is listed', () => {
   mine.setNotices([ended, march, april]);
   assert.deepEqual(currentNotices(), [ended]);
 
-  const corrected = { ...ended, kind: 'LOAN_MADE', loan_id: 4 };
+  const corrected = { ...ended, kind: 'LOAN_MADE', loan_id: 4, create_time: new Date(Date.now() + 1).toISOString() };
   mine.setNotices([corrected, ended]);
   assert.deepEqual(currentNotices(), [corrected]);
 
   const moved = { ...corrected, place_id: 2 };
   mine.setNotices([moved, ended]);
   assert.deepEqual(currentNotices(), [moved, ended]);
+
+  const nextTerm = { ...corrected, create_time: ended.create_time };
+  mine.setNotices([nextTerm, ended]);
+  assert.deepEqual(currentNotices(), [nextTerm, ended]);
 });

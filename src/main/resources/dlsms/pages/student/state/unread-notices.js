@@ -66,23 +66,11 @@ const hasApplication =
     )
       ?? true);
 
-/** Whether no later notice gives the loan another end. @type {Check} */
-const isLatestPeriod = (notice, laterNotices) =>
-  !laterNotices.some(
-    (each) => each.loan_id === notice.loan_id && ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'].includes(each.kind),
-  );
+/** The notices that replace an earlier one about a loan's end. */
+const periodKinds = ['LOAN_MADE', 'LOAN_ENDS_SOON', 'LOAN_ENDED'];
 
 /** @param {Notice} notice */
 const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.loan_id);
-
-/** Whether a new loan has given the place back, unless the same change lends it only from a later day. @type {Check} */
-const isLentAgain = (notice, laterNotices) =>
-  laterNotices.some(
-    (each) =>
-      each.kind === 'LOAN_MADE'
-      && each.place_id === notice.place_id
-      && (each.create_time !== notice.create_time || loanOf(each)?.state !== 'UPCOMING'),
-  );
 
 /** @param {Notice} notice */
 const hasDrawEntry = ({ start_time: start, end_time: end }) =>
@@ -180,14 +168,19 @@ const relevanceChecks = [
     ['LOAN_ENDS_SOON'],
     (notice, laterNotices) =>
       isInFuture(notice.end_time)
-      && isLatestPeriod(notice, laterNotices)
+      && !laterNotices.some((each) => each.loan_id === notice.loan_id && periodKinds.includes(each.kind))
       && (!knownLoans() || (loanOf(notice)?.state ?? 'OVER') !== 'OVER')
       && (loanOf(notice)?.last_day ?? '') <= isoDate(parseTime(notice.end_time)),
   ],
   [
     ['LOAN_ENDED'],
     (notice, laterNotices) =>
-      isRecent(notice) && isLatestPeriod(notice, laterNotices) && !isLentAgain(notice, laterNotices),
+      isRecent(notice)
+      // A deleted loan comes back with another id.
+      && !laterNotices.some(
+        (each) =>
+          each.kind === 'LOAN_MADE' && each.place_id === notice.place_id && each.create_time !== notice.create_time,
+      ),
   ],
   [['KEY_LOST'], (notice) => isRecent(notice) && (loanOf(notice)?.key_state ?? 'LOST') === 'LOST'],
 ];
