@@ -10,6 +10,7 @@ import dlsms.http.JsonCalls;
 import dlsms.http.SampleSettings;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -181,6 +182,7 @@ class ChoosingDaysTest {
     }
 
     @Test
+    @Tier.Release
     void seriesThatStartsAfterMidnightListsTheDaysOfItsStarts() {
         staff.ok(
                 "POST /v1/openingHours:set",
@@ -198,6 +200,7 @@ class ChoosingDaysTest {
     }
 
     @Test
+    @Tier.Release
     void calendarThatCannotBeLoadedSaysSoAndLeavesTheNearDays() {
         node.refuseAsBusy("/static/.*/extras.js");
         alice.signIn("/");
@@ -211,6 +214,7 @@ class ChoosingDaysTest {
     }
 
     @Test
+    @Tier.Release
     void seriesOfARoomWithGuestsIsPreviewedAndReservedWithOneTap() {
         int room = alice.newSeat("Rooms", "G4", 1_000, 1_000, "group_room");
         alice.changeSeat(room, "{\"people\":6}");
@@ -272,6 +276,7 @@ class ChoosingDaysTest {
     }
 
     @Test
+    @Tier.Release
     void seriesGivesTheHoursOfADayThatOpensLater() {
         staff.ok(
                 "POST /v1/openingHours:setSpecialDays",
@@ -284,6 +289,7 @@ class ChoosingDaysTest {
     }
 
     @Test
+    @Tier.Release
     void staffCanChooseAClosedDayButNotBeforeTheyHaveSeenIt() {
         openDeskForm(2);
         browser.fill("dialog [name=weeks]", "2");
@@ -301,6 +307,7 @@ class ChoosingDaysTest {
     }
 
     @Test
+    @Tier.Release
     void minimumOfPeopleSparesDesksAndThePreviewCountsThoseThatApprovalReaches() {
         browser.resize(1_280, 820);
         Librarian.signIn(node, browser);

@@ -190,6 +190,7 @@ class ProjectionIT {
 
     @Test
     @Order(5)
+    @Tier.Release
     void connectionsThatAreCutInATransactionLeaveCorrectRows() {
         for (int i = 0; i < CUTS; i++) {
             holdInMidTransaction();
@@ -232,6 +233,7 @@ class ProjectionIT {
 
     @Test
     @Order(8)
+    @Tier.Release
     void writesContinueAfterPostgresIsKilledAndItCatchesUp() {
         stack.awaitProgress();
         load.awaitBusy();

@@ -37,6 +37,7 @@ class PythonClientIT {
     }
 
     @Test
+    @Tier.Release
     void authenticatedClientIsServed() {
         walk(Map.of(), true);
     }

@@ -106,6 +106,7 @@ class ScheduledBackupIT {
     }
 
     @Test
+    @Tier.Release
     void backupsOfAnotherLibraryAreNeverDeleted() throws IOException {
         create(NIGHTLY_1, NIGHTLY_2, ".complete", ".library-another", "dlsms-0a1b2c3d-20250101T030000Z.backup");
         List<String> before = List.of(files());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how nodes and tools start, and what they print. */
-@Tier.All
+@Tier.Release
 class StartIT {
 
     /** 127.0.0.1 in the kernel's hex notation; also matches inside an IPv6 address. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the sample library shows activity by day, and can be tried at night. */
 @NeedsBrowser
+@Tier.Release
 class SampleLibraryTest {
 
     private static final String CITY = "/v1/branches/City%20Campus";
@@ -72,7 +73,6 @@ class SampleLibraryTest {
     }
 
     @Test
-    @Tier.Release
     void atNightCityCampusIsClosedAndTheLawLibraryIsOpen(@TempDir Path folder) throws Exception {
         try (var alice = new StudentFixture(folder, 390);
                 var _ = startAt(alice, LocalTime.of(3, 0), 1)) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code dlsms doctor} against real nodes, each with a different fault. */
-@Tier.All
+@Tier.Release
 class DoctorTest {
 
     private static final Duration WAIT = Duration.ofSeconds(90);

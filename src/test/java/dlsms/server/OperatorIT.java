@@ -113,6 +113,7 @@ class OperatorIT {
 
     @Test
     @Order(4)
+    @Tier.Release
     void damageIsFoundAndTheNodeIsRebuilt() throws IOException {
         int follower = follower();
         String data = nodes.data(follower).toString();

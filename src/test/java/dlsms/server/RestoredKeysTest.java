@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which keys a node accepts after a restore. */
-@Tier.All
+@Tier.Release
 class RestoredKeysTest {
 
     private static final Map<String, String> CONFIGURED = Map.of("DLSMS_JWT_SECRET", "s".repeat(32));
@@ -392,7 +392,6 @@ class RestoredKeysTest {
         assertThat(accepted("new")).containsExactly("door calendar", "door gate", "door screen");
     }
 
-    @Tier.Release
     @ParameterizedTest
     @EnumSource(from = "THIRD")
     void keysAndCalendarIdsOfAReleaseSurvive(ReleasedVersion version) throws IOException {

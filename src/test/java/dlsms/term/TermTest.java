@@ -94,7 +94,7 @@ class TermTest {
 
     /** The first seed is one that shows the defect. If a change makes it miss, the next ones are tried. */
     @ParameterizedTest
-    @Tier.All
+    @Tier.Release
     @CsvSource({
         "DEAF_GATES, NO_UNFAIR_PENALTY, 1, 7",
         "OMITTED_STEPS, NO_UNFAIR_PENALTY, 2, 7",
@@ -111,7 +111,7 @@ class TermTest {
     }
 
     @ParameterizedTest
-    @Tier.All
+    @Tier.Release
     @CsvSource({
         "UNCONFIRMED_OFFERS, a seat is lost at a deadline that its user was not told, 2",
         "OFFERS_EXPIRE_AT_NIGHT, an entry is lost while its reader sleeps, 17",

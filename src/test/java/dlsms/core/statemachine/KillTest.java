@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Repeatedly kills a writing process with kill -9, at random points of a turn. */
-@Tier.All
+@Tier.Release
 class KillTest {
 
     private static final int ROUNDS = Tier.repetitions(20);

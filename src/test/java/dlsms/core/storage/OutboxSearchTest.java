@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a search reads the outbox backwards and no further than needed. Work is measured in allocated bytes. */
-@Tier.All
+@Tier.Release
 class OutboxSearchTest {
 
     private static final int SMALL_ENTRIES = 10;

@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 /** Runs a branch for some weeks with random use and random changes by staff, on a real node. */
-@Tier.All
+@Tier.Release
 class PastReportProperties {
 
     private static final int STEPS = 200;

@@ -13,6 +13,7 @@ import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.service.Call;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -103,6 +104,7 @@ class StaffRulesTest {
     }
 
     @Test
+    @Tier.Release
     void staffCreateADoorKeyAndCalendarsForARoom() {
         int room = call(node.byStaff(MAIN + "/seats"), "{'area':'Locked rooms'}")
                 .get("id")
