@@ -38,6 +38,7 @@ import dlsms.wire.command.RenewCalendar;
 import dlsms.wire.command.SetCode;
 import dlsms.wire.command.SetTerms;
 import dlsms.wire.command.UserRecord;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -171,15 +172,21 @@ public final class UserCodec {
             return Optional.empty();
         }
         var record = dlsms.wire.command.ImportedDates.newBuilder();
-        dates.validUntil().map(Micros::of).ifPresent(record::setValidUntil);
-        dates.blockedUntil().map(Micros::of).ifPresent(record::setBlockedUntil);
+        dates.validUntil()
+                .ifPresent(time -> record.setValidUntil(Micros.of(time.toInstant()))
+                        .setValidUntilOffset(time.getOffset().getTotalSeconds()));
+        dates.blockedUntil()
+                .ifPresent(time -> record.setBlockedUntil(Micros.of(time.toInstant()))
+                        .setBlockedUntilOffset(time.getOffset().getTotalSeconds()));
         return Optional.of(record.build());
     }
 
     private static ImportedDates decode(dlsms.wire.command.ImportedDates dates) {
         return new ImportedDates(
-                ValueCodec.optionalInstant(dates.hasValidUntil(), dates.getValidUntil()),
-                ValueCodec.optionalInstant(dates.hasBlockedUntil(), dates.getBlockedUntil()));
+                ValueCodec.optionalInstant(dates.hasValidUntil(), dates.getValidUntil())
+                        .map(time -> time.atOffset(ZoneOffset.ofTotalSeconds(dates.getValidUntilOffset()))),
+                ValueCodec.optionalInstant(dates.hasBlockedUntil(), dates.getBlockedUntil())
+                        .map(time -> time.atOffset(ZoneOffset.ofTotalSeconds(dates.getBlockedUntilOffset()))));
     }
 
     private static Branches encode(Assignment assignment) {

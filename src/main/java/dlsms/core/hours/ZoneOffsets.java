@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 
@@ -63,6 +64,12 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
      */
     public Instant toInstant(LocalDateTime local) {
         return toInstant(local.toEpochSecond(ZoneOffset.UTC)).plusNanos(local.getNano());
+    }
+
+    /** Returns the local time with the offset that makes it the instant of {@link #toInstant(LocalDateTime)}. */
+    public OffsetDateTime withOffset(LocalDateTime local) {
+        long seconds = local.toEpochSecond(ZoneOffset.UTC) - toInstant(local).getEpochSecond();
+        return local.atOffset(ZoneOffset.ofTotalSeconds((int) seconds));
     }
 
     /** Converts a local time, given as a day and the minutes after its midnight, to an instant. */

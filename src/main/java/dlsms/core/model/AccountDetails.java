@@ -95,13 +95,13 @@ public record AccountDetails(
         ImportedDates dates = access.importedDates();
         Optional<Instant> end = access.block().until();
         if (access.importedBlocks().equals(List.of(BlockCause.BLOCKED_UNTIL))) {
-            end = dates.blockedUntil()
+            end = dates.blockedUntilTime()
                     .map(imported ->
                             access.block().until().filter(imported::isBefore).orElse(imported));
         } else if (!access.importedBlocks().isEmpty()) {
             return Optional.empty();
         }
-        return end.filter(time -> time.isBefore(dates.validUntil().orElse(Instant.MAX)));
+        return end.filter(time -> time.isBefore(dates.validUntilTime().orElse(Instant.MAX)));
     }
 
     /** Returns whether the account has a block that no import can lift. */

@@ -516,8 +516,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         Optional.of(block.reason()).filter(reason -> !reason.isEmpty()).ifPresent(message::setBlockReason);
         block.until().map(Convert::timestamp).ifPresent(message::setBlockedUntilTime);
         ImportedDates dates = user.details().access().importedDates();
-        dates.validUntil().map(Convert::timestamp).ifPresent(message::setValidUntilTime);
-        dates.blockedUntil().map(Convert::timestamp).ifPresent(message::setImportedBlockEndTime);
+        dates.validUntilTime().map(Convert::timestamp).ifPresent(message::setValidUntilTime);
+        dates.blockedUntilTime().map(Convert::timestamp).ifPresent(message::setImportedBlockEndTime);
         List<BlockCause> causes = user.details().access().importedBlocks();
         if (!causes.contains(BlockCause.STAFF)) {
             causes.forEach(cause -> message.addBlockColumns(cause.label()));

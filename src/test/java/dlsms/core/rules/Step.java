@@ -273,8 +273,10 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
                                         "code",
                                         new TreeMap<>(Map.of(BlockCause.values()[from & 3], length % 3 == 0)),
                                         new ImportedDates(
-                                                Optional.of(now.plusSeconds(60L * Math.abs(length))),
-                                                Optional.of(now.plusSeconds(60L * Math.abs(from)))),
+                                                Optional.of(now.plusSeconds(60L * Math.abs(length))
+                                                        .atOffset(ZoneOffset.UTC)),
+                                                Optional.of(now.plusSeconds(60L * Math.abs(from))
+                                                        .atOffset(ZoneOffset.UTC))),
                                         length % 5 == 0),
                                 new LibraryCommand.UserRow("I" + from % 3, UserChange.NONE, "")),
                         length % 100 + 1);

@@ -30,6 +30,12 @@ public final class UserDeadlines {
         deadlineOf.apply(user).ifPresent(time -> entries.remove(new Entry(time, user.id())));
     }
 
+    /** Recomputes all deadlines. */
+    void rebuild(Iterable<User> users) {
+        entries.clear();
+        users.forEach(this::add);
+    }
+
     Optional<Instant> next() {
         return entries.isEmpty()
                 ? Optional.empty()

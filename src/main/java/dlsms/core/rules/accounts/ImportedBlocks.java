@@ -61,25 +61,35 @@ public final class ImportedBlocks {
         return after.with(after.details().with(access));
     }
 
-    /** Sets and lifts the blocks whose imported dates have come. */
+    /** Moves imported dates into the current time zone, and sets and lifts the blocks whose dates have come. */
     public static List<LibraryEvent> applyDueDates(RuleContext context, ChangedUsers changedUsers, int max) {
         List<LibraryEvent> events = new ArrayList<>();
         for (UserId id : context.state().accounts().importedDates().due(context.now(), max)) {
             User before = changedUsers.find(context.state(), id).orElseThrow();
-            User after = apply(context, before, rowOfDueDates(context, before));
+            User converted = inAccountZone(context, before);
+            User after = apply(context, converted, rowOfDueDates(context, converted));
             changedUsers.put(after);
             events.add(LibraryEvent.Changed.updated(Cause.USER_CHANGED, before, after));
         }
         return events;
     }
 
+    private static User inAccountZone(RuleContext context, User user) {
+        AccountAccess access = user.details().access();
+        ImportedDates dates =
+                access.importedDates().inZone(context.state().calendars().accountZone());
+        return user.with(user.details().with(access.with(dates)));
+    }
+
     private static LibraryCommand.UserRow rowOfDueDates(RuleContext context, User user) {
         ImportedDates dates = user.details().access().importedDates();
         SortedMap<BlockCause, Boolean> blocks = new TreeMap<>();
-        if (dates.validUntil().filter(time -> !time.isAfter(context.now())).isPresent()) {
+        if (dates.validUntilTime().filter(time -> !time.isAfter(context.now())).isPresent()) {
             blocks.put(BlockCause.VALID_UNTIL, true);
         }
-        if (dates.blockedUntil().filter(time -> !time.isAfter(context.now())).isPresent()) {
+        if (dates.blockedUntilTime()
+                .filter(time -> !time.isAfter(context.now()))
+                .isPresent()) {
             blocks.put(BlockCause.BLOCKED_UNTIL, false);
         }
         return new LibraryCommand.UserRow(user.studentId(), UserChange.NONE, "", blocks, ImportedDates.NONE, false);
@@ -90,7 +100,7 @@ public final class ImportedBlocks {
         return context.state()
                 .user(id)
                 .filter(user -> !user.isPrivileged())
-                .flatMap(user -> user.details().access().importedDates().validUntil())
+                .flatMap(user -> user.details().access().importedDates().validUntilTime())
                 .filter(end -> !start.isBefore(end))
                 .map(_ -> Refusal.ACCOUNT_NOT_VALID_THEN.rejected());
     }

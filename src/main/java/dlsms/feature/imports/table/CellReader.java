@@ -14,6 +14,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -286,7 +287,7 @@ public final class CellReader {
     }
 
     /** Returns when the day begins in the time zone of account dates. */
-    public Instant startOfDay(LocalDate day) {
-        return calendars.accountZone().toInstant(day, 0);
+    public OffsetDateTime startOfDay(LocalDate day) {
+        return calendars.accountZone().withOffset(day.atStartOfDay());
     }
 }

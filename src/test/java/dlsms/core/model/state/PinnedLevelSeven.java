@@ -30,6 +30,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
@@ -136,7 +137,9 @@ final class PinnedLevelSeven {
     private static User userBlockedByImport() {
         AccountDetails details = AccountDetails.NEW.with(AccountAccess.NONE
                 .withImportedBlocks(List.of(BlockCause.STATUS))
-                .with(new ImportedDates(Optional.of(PinnedState.time(3)), Optional.of(PinnedState.time(2)))));
+                .with(new ImportedDates(
+                        Optional.of(PinnedState.time(3).atOffset(ZoneOffset.ofHours(-5))),
+                        Optional.of(PinnedState.time(2).atOffset(ZoneOffset.ofHours(1))))));
         var user = new User(new UserId(70), "S70", "Gil", "", Role.STUDENT, Instant.EPOCH, details);
         return UserChange.NONE.withBlocked(Optional.of(true)).applyTo(user);
     }

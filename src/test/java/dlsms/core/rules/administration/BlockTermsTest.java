@@ -10,7 +10,9 @@ import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.ImportedDates;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Level;
@@ -18,12 +20,17 @@ import dlsms.core.model.value.Role;
 import dlsms.core.notification.PersonalNotices;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
+import dlsms.feature.settings.TimeZones;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,6 +143,37 @@ class BlockTermsTest {
         accepted(campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Europe/Berlin", "America/New_York", "Pacific/Kiritimati"})
+    void importedDatesKeepTheirLocalTimesIfTheTimeZoneIsSetLater(String zone) {
+        LocalDate day =
+                LocalDate.ofInstant(campus.library.now(), ZoneOffset.UTC).plusDays(2);
+        importAnnsDates(day + " 00:00", day.plusDays(1) + " 00:00");
+        setTimeZone("Pacific/Honolulu");
+        campus.library.tick();
+
+        setTimeZone(zone);
+        assertThat(campus.library.restarted(Policy.DEFAULT).state.nextDeadline())
+                .isEqualTo(campus.library.state.nextDeadline())
+                .get()
+                .matches(campus.library.now()::isAfter);
+        campus.library.tick();
+
+        Instant midnight = day.atStartOfDay(ZoneId.of(zone)).toInstant();
+        assertThat(campus.library.state.nextDeadline()).contains(midnight);
+        assertThat(ann().blockEnd()).contains(midnight);
+        campus.waitsUntil(midnight);
+        assertThat(ann().isBlocked()).isFalse();
+        assertThat(ann().access().importedDates().validUntilTime())
+                .contains(day.plusDays(1).atStartOfDay(ZoneId.of(zone)).toInstant());
+    }
+
+    private void setTimeZone(String name) {
+        var zone = new LibraryCommand.UsualHours(TimeZones.offsetTable(name, campus.library.now()), new TreeMap<>());
+        campus.library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL, Optional.of(zone), new TreeMap<>(), new TreeSet<>(), false));
+    }
+
     @Test
     void importedDatesLeaveABlockByStaffAlone() {
         importAnnsDates("10:00", "12:00");
@@ -209,7 +247,9 @@ class BlockTermsTest {
     private void importAnnsDates(String blockedUntil, String validUntil) {
         String id = campus.library.state.user(campus.ann.id()).orElseThrow().studentId();
         var blocks = new TreeMap<>(Map.of(BlockCause.BLOCKED_UNTIL, true, BlockCause.VALID_UNTIL, false));
-        var dates = new ImportedDates(Optional.of(campus.at(validUntil)), Optional.of(campus.at(blockedUntil)));
+        var dates = new ImportedDates(
+                Optional.of(campus.at(validUntil).atOffset(ZoneOffset.UTC)),
+                Optional.of(campus.at(blockedUntil).atOffset(ZoneOffset.UTC)));
         var row = new LibraryCommand.UserRow(id, UserChange.NONE, "", blocks, dates, false);
         campus.library.does(new LibraryCommand.ImportUsers(List.of(row), 0));
     }
