@@ -31,7 +31,8 @@ test('only the latest end of a loan is listed', () => {
   mine.setNotices([march, april]);
   assert.deepEqual(currentNotices(), [march]);
 
-  const ended = { kind: 'LOAN_ENDED', loan_id: 3, place_id: 1, create_time: new Date().toISOString() };
+  const thisTerm = { start_time: '2000-01-01T00:00:00Z', end_time: april.end_time };
+  const ended = { kind: 'LOAN_ENDED', loan_id: 3, place_id: 1, create_time: new Date().toISOString(), ...thisTerm };
   mine.setNotices([ended, march, april]);
   assert.deepEqual(currentNotices(), [ended]);
 
@@ -43,7 +44,13 @@ test('only the latest end of a loan is listed', () => {
   mine.setNotices([moved, ended]);
   assert.deepEqual(currentNotices(), [moved, ended]);
 
-  const nextTerm = { ...corrected, create_time: ended.create_time };
+  const nextTerm = { ...corrected, start_time: april.end_time, end_time: '2999-10-01T00:00:00Z' };
   mine.setNotices([nextTerm, ended]);
   assert.deepEqual(currentNotices(), [nextTerm, ended]);
+
+  const nextTermEnded = { ...ended, start_time: nextTerm.start_time, end_time: nextTerm.end_time };
+  mine.setNotices([corrected, nextTermEnded]);
+  assert.deepEqual(currentNotices(), [corrected, nextTermEnded]);
+  mine.setNotices([nextTerm, nextTermEnded]);
+  assert.deepEqual(currentNotices(), [nextTerm]);
 });

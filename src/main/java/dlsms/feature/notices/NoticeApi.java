@@ -1,6 +1,8 @@
 package dlsms.feature.notices;
 
 import dlsms.core.model.Loan;
+import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.LoanUpdate.Step;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Slot;
@@ -58,6 +60,7 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                                 ? message::setResumeTime
                                 : message::setEndTime);
         shownPeriod(notice)
+                .or(() -> notice.loan().flatMap(NoticeApi::loanPeriod))
                 .ifPresent(period -> message.setStartTime(Convert.timestamp(period.start()))
                         .setEndTime(Convert.timestamp(period.end())));
         notice.reservation()
@@ -65,6 +68,12 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                         .setInterrupted(reservation.details().interrupted())
                         .setPending(reservation.isPending()));
         return message.build();
+    }
+
+    private static Optional<Slot> loanPeriod(LoanUpdate update) {
+        return update.step() == Step.LOAN_MADE || update.step() == Step.LOAN_ENDED
+                ? update.loan().map(loan -> loan.term().slot())
+                : Optional.empty();
     }
 
     /** A cancellation names the period that the user knew. Other notices name the one that the reservation now has. */

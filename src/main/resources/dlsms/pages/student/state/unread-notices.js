@@ -176,11 +176,16 @@ const relevanceChecks = [
     ['LOAN_ENDED'],
     (notice, laterNotices) =>
       isRecent(notice)
-      // A deleted loan comes back with another id.
-      && !laterNotices.some(
-        (each) =>
-          each.kind === 'LOAN_MADE' && each.place_id === notice.place_id && each.create_time !== notice.create_time,
-      ),
+      // A deleted loan comes back with another id, so compare the place and the first lost moment.
+      && !laterNotices.some((each) => {
+        const lost = Math.max(+parseTime(notice.start_time), +parseTime(each.create_time));
+        return (
+          each.kind === 'LOAN_MADE'
+          && each.place_id === notice.place_id
+          && +parseTime(each.start_time) <= lost
+          && +parseTime(each.end_time) > lost
+        );
+      }),
   ],
   [['KEY_LOST'], (notice) => isRecent(notice) && (loanOf(notice)?.key_state ?? 'LOST') === 'LOST'],
 ];

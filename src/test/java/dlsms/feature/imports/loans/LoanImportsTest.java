@@ -215,10 +215,25 @@ class LoanImportsTest {
         assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_MADE");
     }
 
+    @Test
+    void noticesOfEndedAndNewLoansHaveTheirPeriods() {
+        take("L1,S2021001,{-3},{60}");
+        take("L1", "remove_missing");
+        take("L1,S2021001,{61},{120}");
+
+        assertThat(noticeKinds()).containsExactly("LOAN_MADE", "LOAN_ENDED");
+        assertThat(noticeValues("start_time")).containsExactly(dated("{61}T00:00:00Z"), dated("{-3}T00:00:00Z"));
+        assertThat(noticeValues("end_time")).containsExactly(dated("{121}T00:00:00Z"), dated("{61}T00:00:00Z"));
+    }
+
     private List<String> noticeKinds() {
+        return noticeValues("kind");
+    }
+
+    private List<String> noticeValues(String field) {
         return new JsonCalls(node, node.token(1, Role.STUDENT))
                 .get("/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
-                        .map(notice -> notice.getAsJsonObject().get("kind").getAsString())
+                        .map(notice -> notice.getAsJsonObject().get(field).getAsString())
                         .toList();
     }
 
