@@ -154,7 +154,7 @@ public enum Cause {
      * A seat's loan periods changed. These are the periods in which the seat is lent or is set aside for an allocation.
      */
     SEAT_LENT,
-    /** A place was lent to a user, or an import gave days to a holder who must be notified. */
+    /** A place was lent to a user, or an import added or extended a loan and notifies its holder. */
     LOAN_MADE,
     /** An import added or corrected the loan. */
     LOAN_IMPORTED,

@@ -5,6 +5,8 @@ import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -70,6 +72,21 @@ public record Loan(
 
     public boolean isOver(Instant now) {
         return term.ended().isPresent() || !now.isBefore(end());
+    }
+
+    /** Returns the time that the holder has left, or empty if the loan is over. */
+    public Optional<Slot> remainingPeriod(Instant now) {
+        return isOver(now)
+                ? Optional.empty()
+                : Optional.of(new Slot(Collections.max(List.of(now, term.slot().start())), end()));
+    }
+
+    /** Returns whether the holder would lose time if the loan had this period instead. */
+    public boolean losesTimeWith(Slot period, Instant now) {
+        return remainingPeriod(now)
+                .filter(rest ->
+                        period.start().isAfter(rest.start()) || period.end().isBefore(rest.end()))
+                .isPresent();
     }
 
     /** Returns whether the loan is running, and neither began nor was used in {@link LoanLimits#UNUSED_PERIOD}. */

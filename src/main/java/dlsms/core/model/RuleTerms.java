@@ -1,5 +1,7 @@
 package dlsms.core.model;
 
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.value.Slot;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -63,6 +65,10 @@ public record RuleTerms(
 
         public boolean contains(LocalDate day) {
             return !day.isBefore(first) && !day.isAfter(last);
+        }
+
+        public Slot toSlot(Calendar calendar) {
+            return new Slot(calendar.startOfDay(first), calendar.startOfDay(last.plusDays(1)));
         }
     }
 }

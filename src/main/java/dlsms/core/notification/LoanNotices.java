@@ -11,7 +11,6 @@ import dlsms.core.model.LoanUpdate.Step;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.UserId;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -189,7 +188,11 @@ final class LoanNotices {
         if (after.isOver(entry.stamp())) {
             return Optional.of(Step.LOAN_ENDED);
         }
-        return Optional.of(startsLater(after, before) ? Step.LOAN_MADE : Step.LOAN_ENDS_SOON);
+        boolean startsLater = after.term()
+                .slot()
+                .start()
+                .isAfter(before.remainingPeriod(entry.stamp()).orElseThrow().start());
+        return Optional.of(startsLater ? Step.LOAN_MADE : Step.LOAN_ENDS_SOON);
     }
 
     /** Returns whether the loan had days left, and no loan that this entry imports gives them all to its holder. */
@@ -199,13 +202,9 @@ final class LoanNotices {
                         .filter(changes -> !changes.has(Cause.LOAN_WITHDRAWN))
                         .map(RecordChanges::last)
                         .noneMatch(loan -> loan.place() == old.place()
-                                && !startsLater(loan, old)
-                                && !loan.end().isBefore(old.end()));
-    }
-
-    private boolean startsLater(Loan loan, Loan old) {
-        Instant start = loan.term().slot().start();
-        return start.isAfter(entry.stamp()) && start.isAfter(old.term().slot().start());
+                                && loan.heldPeriod()
+                                        .filter(period -> !old.losesTimeWith(period, entry.stamp()))
+                                        .isPresent());
     }
 
     /**

@@ -245,7 +245,7 @@ public final class NoticeList {
                                 Duration.between(since, notice.time()).toMinutes())));
     }
 
-    /** Returns the users whose latest notice about a loan at some place says that it ends, or has ended. */
+    /** Returns the users who were last told that one of their loans ends, or has ended. */
     public Set<UserId> usersNotifiedOfLoanEnd() {
         record Holding(UserId user, int place) {}
         readUpTo(gateway.appliedIndex());

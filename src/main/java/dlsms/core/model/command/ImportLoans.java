@@ -42,7 +42,7 @@ public record ImportLoans(List<Item> items) implements LoanCommand, LibraryComma
      *
      * @param loan the number of the loan to correct, or 0 for a new one
      * @param key present if the holder has the key or the lock code
-     * @param notifiesHolder whether the holder is notified, as of a loan that is made at the desk
+     * @param notifiesHolder whether the holder gets the same notice as for a loan made at the desk
      */
     public record Row(
             int loan, UserId user, RuleTerms.Days days, int extensionDays, Optional<Key> key, boolean notifiesHolder) {

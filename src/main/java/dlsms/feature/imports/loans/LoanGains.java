@@ -2,8 +2,8 @@ package dlsms.feature.imports.loans;
 
 import dlsms.core.model.Loan;
 import dlsms.core.model.LoanPlace;
-import dlsms.core.model.RuleTerms;
 import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.loans.LoanTable.PlaceChange;
 import java.time.LocalDate;
@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Decides who is notified of the days that an import gives them. Most holders know their loans from the old system.
- * Only those are notified who would otherwise believe that their loan is over, ends earlier or starts later.
+ * Decides which holders are notified when an import adds or extends their loans. Most holders already know their loans
+ * from the old system, so a holder is notified only if they would otherwise expect to have fewer days.
  */
 final class LoanGains {
 
@@ -34,9 +34,9 @@ final class LoanGains {
     }
 
     /**
-     * Marks the rows whose holders are notified.
+     * Sets {@link ImportLoans.Row#notifiesHolder} on the rows that need a notice.
      *
-     * @param notifiedOfEnd the users whose latest notice about some place says that their loan ends, or has ended
+     * @param notifiedOfEnd the users who were last told that one of their loans ends, or has ended
      */
     static void markRows(
             StoredLoans.StateCopy snapshot,
@@ -54,16 +54,12 @@ final class LoanGains {
         if (removeMissing) {
             change.missing().forEach(number -> addLoss(loansByNumber.get(number)));
         }
-        LocalDate today = today(change.after());
         for (ImportLoans.Row row : change.loans()) {
-            storedLoan(row).filter(loan -> takesDays(row, loan, today)).ifPresent(this::addLoss);
+            Slot period = row.days().toSlot(snapshot.calendar(change.after()));
+            storedLoan(row)
+                    .filter(loan -> loan.losesTimeWith(period, snapshot.now()))
+                    .ifPresent(this::addLoss);
         }
-    }
-
-    private static boolean takesDays(ImportLoans.Row row, Loan loan, LocalDate today) {
-        RuleTerms.Days stored = loan.term().days();
-        LocalDate first = row.days().first();
-        return row.days().last().isBefore(stored.last()) || first.isAfter(stored.first()) && first.isAfter(today);
     }
 
     private void addLoss(Loan loan) {
@@ -82,7 +78,7 @@ final class LoanGains {
         }
         boolean endsLater =
                 stored.stream().allMatch(loan -> last.isAfter(loan.term().days().last()));
-        // A loan that grows while another at its place is deleted may only join the two.
+        // Extending a loan and deleting another at the same place can be a merge of the two, which needs no notice.
         boolean isReplacement = lostPlacesByHolder.getOrDefault(row.user(), Set.of()).stream()
                 .anyMatch(lost -> stored.isEmpty() || lost != place.number());
         boolean wasOver = stored.filter(loan -> loan.isOver(snapshot.now())).isPresent();

@@ -66,7 +66,8 @@ public final class LoanImports implements ImportTable {
                 .filter(each -> each.hasEffect(removeMissing))
                 .toList();
         checkLimits(snapshot, changes, cells);
-        if (job.read(state -> state.has(Behaviour.IMPORTED_LOAN_NOTICES))) {
+        boolean changesLoans = changes.stream().anyMatch(each -> !each.loans().isEmpty());
+        if (changesLoans && cells.problemCount() == 0 && snapshot.level().has(Behaviour.IMPORTED_LOAN_NOTICES)) {
             LoanGains.markRows(snapshot, changes, removeMissing, notifiedOfEnd.get());
         }
         var displaced = new DisplacedCounter();

@@ -1,5 +1,6 @@
 package dlsms.feature.imports.loans;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.model.Loan;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.RuleTerms;
@@ -12,6 +13,7 @@ import dlsms.core.model.state.IdTable;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.state.UserTable;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.table.DayRangeCells;
 import dlsms.feature.imports.table.PeopleColumns;
@@ -41,6 +43,7 @@ final class StoredLoans {
             IdTable<Seat> seats,
             PlaceDirectory directory,
             Calendars calendars,
+            Level level,
             Instant now) {
 
         static StateCopy of(LibraryState state, Instant now) {
@@ -51,11 +54,16 @@ final class StoredLoans {
                     state.seats(),
                     state.places().directory(),
                     state.calendars(),
+                    state.level(),
                     now);
         }
 
+        Calendar calendar(LoanPlace place) {
+            return calendars.at(new Scope(place.branch(), ""));
+        }
+
         LocalDate localDate(LoanPlace place, Instant moment) {
-            return calendars.at(new Scope(place.branch(), "")).day(moment);
+            return calendar(place).day(moment);
         }
     }
 
