@@ -327,7 +327,9 @@ public enum Cause {
     /** A loan's last use was removed, because its holder's account was erased. */
     LOAN_USE_ERASED,
     /** The party was notified that its seat was reported as broken. The reservation is unchanged. */
-    REPORTED_BROKEN;
+    REPORTED_BROKEN,
+    /** An account's imported dates were converted to a new time zone. */
+    ACCOUNT_DATES_CONVERTED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

@@ -23,7 +23,7 @@ final class AccountNotices {
                         ? Optional.empty()
                         : Optional.of(PersonalNotice.Kind.PASSWORD_SET);
             case ACCOUNT_ENDS -> Optional.of(PersonalNotice.Kind.ACCOUNT_ENDS);
-            case USER_CHANGED, NO_SHOW_FORGIVEN -> {
+            case USER_CHANGED, ACCOUNT_DATES_CONVERTED, NO_SHOW_FORGIVEN -> {
                 if (wasBlocked != after.details().isBlocked()) {
                     yield Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED);
                 }

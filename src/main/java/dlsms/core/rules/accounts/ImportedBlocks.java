@@ -69,7 +69,8 @@ public final class ImportedBlocks {
             User converted = inAccountZone(context, before);
             User after = apply(context, converted, rowOfDueDates(context, converted));
             changedUsers.put(after);
-            events.add(LibraryEvent.Changed.updated(Cause.USER_CHANGED, before, after));
+            Cause cause = after.equals(converted) ? Cause.ACCOUNT_DATES_CONVERTED : Cause.USER_CHANGED;
+            events.add(LibraryEvent.Changed.updated(cause, before, after));
         }
         return events;
     }

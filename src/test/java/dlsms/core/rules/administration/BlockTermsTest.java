@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Block;
 import dlsms.core.model.BlockCause;
+import dlsms.core.model.Cause;
 import dlsms.core.model.ImportedDates;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Policy;
@@ -152,6 +153,8 @@ class BlockTermsTest {
         setTimeZone("Pacific/Honolulu");
         campus.library.tick();
 
+        List<PersonalNotice> notices = new ArrayList<>();
+        campus.library.setEntryListener(entry -> notices.addAll(PersonalNotices.forMessages(entry)));
         setTimeZone(zone);
         assertThat(campus.library.restarted(Policy.DEFAULT).state.nextDeadline())
                 .isEqualTo(campus.library.state.nextDeadline())
@@ -161,7 +164,8 @@ class BlockTermsTest {
 
         Instant midnight = day.atStartOfDay(ZoneId.of(zone)).toInstant();
         assertThat(campus.library.state.nextDeadline()).contains(midnight);
-        assertThat(ann().blockEnd()).contains(midnight);
+        assertThat(campus.causes()).endsWith(Cause.OPENING_HOURS_SET, Cause.ACCOUNT_DATES_CONVERTED);
+        assertThat(notices).extracting(PersonalNotice::until).containsExactly(Optional.of(midnight));
         campus.waitsUntil(midnight);
         assertThat(ann().isBlocked()).isFalse();
         assertThat(ann().access().importedDates().validUntilTime())
