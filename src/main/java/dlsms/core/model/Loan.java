@@ -5,8 +5,6 @@ import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,6 +49,16 @@ public record Loan(
             return days.last().plusDays(extensionDays);
         }
 
+        /** Returns whether this term begins in the future, on a later day than the old one. */
+        public boolean startsAfter(Term old, Instant now) {
+            return days.first().isAfter(old.days.first()) && slot.start().isAfter(now);
+        }
+
+        /** Returns whether a holder would lose days that are not over, if this term replaced the old one. */
+        public boolean lacksDaysOf(Term old, Instant now) {
+            return startsAfter(old, now) || days.last().isBefore(old.days.last());
+        }
+
         public Term endedAt(Instant now) {
             return new Term(days, slot, extensionDays, extended, Optional.of(now));
         }
@@ -72,21 +80,6 @@ public record Loan(
 
     public boolean isOver(Instant now) {
         return term.ended().isPresent() || !now.isBefore(end());
-    }
-
-    /** Returns the time that the holder has left, or empty if the loan is over. */
-    public Optional<Slot> remainingPeriod(Instant now) {
-        return isOver(now)
-                ? Optional.empty()
-                : Optional.of(new Slot(Collections.max(List.of(now, term.slot().start())), end()));
-    }
-
-    /** Returns whether the holder would lose time if the loan had this period instead. */
-    public boolean losesTimeWith(Slot period, Instant now) {
-        return remainingPeriod(now)
-                .filter(rest ->
-                        period.start().isAfter(rest.start()) || period.end().isBefore(rest.end()))
-                .isPresent();
     }
 
     /** Returns whether the loan is running, and neither began nor was used in {@link LoanLimits#UNUSED_PERIOD}. */

@@ -188,11 +188,8 @@ final class LoanNotices {
         if (after.isOver(entry.stamp())) {
             return Optional.of(Step.LOAN_ENDED);
         }
-        boolean startsLater = after.term()
-                .slot()
-                .start()
-                .isAfter(before.remainingPeriod(entry.stamp()).orElseThrow().start());
-        return Optional.of(startsLater ? Step.LOAN_MADE : Step.LOAN_ENDS_SOON);
+        return Optional.of(
+                after.term().startsAfter(before.term(), entry.stamp()) ? Step.LOAN_MADE : Step.LOAN_ENDS_SOON);
     }
 
     /** Returns whether the loan had days left, and no loan that this entry imports gives them all to its holder. */
@@ -201,10 +198,8 @@ final class LoanNotices {
                 && loansByHolder.get(old.user()).stream()
                         .filter(changes -> !changes.has(Cause.LOAN_WITHDRAWN))
                         .map(RecordChanges::last)
-                        .noneMatch(loan -> loan.place() == old.place()
-                                && loan.heldPeriod()
-                                        .filter(period -> !old.losesTimeWith(period, entry.stamp()))
-                                        .isPresent());
+                        .noneMatch(loan ->
+                                loan.place() == old.place() && !loan.term().lacksDaysOf(old.term(), entry.stamp()));
     }
 
     /**

@@ -1,5 +1,7 @@
 package dlsms.core.model.command;
 
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.Loan;
 import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.RuleTerms;
@@ -49,6 +51,10 @@ public record ImportLoans(List<Item> items) implements LoanCommand, LibraryComma
 
         public Row(int loan, UserId user, RuleTerms.Days days, int extensionDays, Optional<Key> key) {
             this(loan, user, days, extensionDays, key, false);
+        }
+
+        public Loan.Term toTerm(Calendar calendar) {
+            return new Loan.Term(days, days.toSlot(calendar), extensionDays, false, Optional.empty());
         }
 
         public Row withNotice() {

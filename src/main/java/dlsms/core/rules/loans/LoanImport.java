@@ -157,8 +157,8 @@ final class LoanImport {
     }
 
     private Loan storeLoan(LoanDraft draft, LoanPlace place, ImportLoans.Row row, Optional<Loan> before) {
-        Slot slot = LoanRules.toSlot(context, place.branch(), row.days());
-        var term = new Loan.Term(row.days(), slot, row.extensionDays(), false, Optional.empty());
+        Loan.Term term = row.toTerm(LoanRules.calendar(context, place.branch()));
+        Slot slot = term.slot();
         LoanKey key = before.map(Loan::key)
                 .filter(old -> ImportLoans.Key.of(old).equals(row.key()))
                 .map(old -> slot.end().isAfter(draft.now()) ? old.withoutReminders() : old)

@@ -3,7 +3,6 @@ package dlsms.feature.imports.loans;
 import dlsms.core.model.Loan;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.command.ImportLoans;
-import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.loans.LoanTable.PlaceChange;
 import java.time.LocalDate;
@@ -55,9 +54,9 @@ final class LoanGains {
             change.missing().forEach(number -> addLoss(loansByNumber.get(number)));
         }
         for (ImportLoans.Row row : change.loans()) {
-            Slot period = row.days().toSlot(snapshot.calendar(change.after()));
+            Loan.Term term = row.toTerm(snapshot.calendar(change.after()));
             storedLoan(row)
-                    .filter(loan -> loan.losesTimeWith(period, snapshot.now()))
+                    .filter(loan -> term.lacksDaysOf(loan.term(), snapshot.now()))
                     .ifPresent(this::addLoss);
         }
     }

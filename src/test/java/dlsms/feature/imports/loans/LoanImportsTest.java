@@ -216,6 +216,16 @@ class LoanImportsTest {
     }
 
     @Test
+    void holderIsNotNotifiedOfTheSameDaysInAnotherTimeZone() {
+        take("L1,S2021001,{-3},{60},K1");
+        staff.ok("POST /v1/openingHours:set", "{'time_zone':'Europe/Berlin'}");
+
+        assertThat(take("L1,S2021001,{-3},{60},K2")).contains(DONE);
+
+        assertThat(noticeKinds()).isEmpty();
+    }
+
+    @Test
     void noticesOfEndedAndNewLoansHaveTheirPeriods() {
         take("L1,S2021001,{-3},{60}");
         take("L1", "remove_missing");
