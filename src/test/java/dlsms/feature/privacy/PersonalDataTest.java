@@ -52,6 +52,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,7 @@ class PersonalDataTest {
             Map.entry(boolean.class, true),
             Map.entry(Boolean.class, true),
             Map.entry(Instant.class, NOW),
+            Map.entry(OffsetDateTime.class, NOW.atOffset(ZoneOffset.UTC)),
             Map.entry(LocalDate.class, LocalDate.of(2026, 11, 2)),
             Map.entry(Slot.class, new Slot(NOW, NOW.plusSeconds(60))),
             Map.entry(Scope.class, new Scope("Main", "Hall")),

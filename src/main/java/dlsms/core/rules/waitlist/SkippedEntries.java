@@ -71,7 +71,9 @@ public final class SkippedEntries {
         if (changed.before().orElse(null) instanceof Reservation before) {
             return before.party().guests().stream().filter(Guest::hasConfirmed).map(Guest::user);
         }
-        return changed.cause() == Cause.USER_CHANGED || changed.cause() == Cause.NO_SHOW_FORGIVEN
+        return changed.cause() == Cause.USER_CHANGED
+                        || changed.cause() == Cause.ACCOUNT_DATES_CONVERTED
+                        || changed.cause() == Cause.NO_SHOW_FORGIVEN
                 ? Stream.of(((User) changed.record()).id())
                 : Stream.empty();
     }
