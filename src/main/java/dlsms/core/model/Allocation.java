@@ -133,6 +133,10 @@ public record Allocation(
         return isRunning(now) && terms.hasPlace(place) && removalReason(place).isEmpty();
     }
 
+    public Allocation withPeriod(Slot next) {
+        return new Allocation(number, terms, next, announced, draw, changes, cancelled, archived);
+    }
+
     public Allocation with(DrawProgress progress) {
         return new Allocation(number, terms, period, announced, progress, changes, cancelled, archived);
     }

@@ -329,7 +329,9 @@ public enum Cause {
     /** The party was notified that its seat was reported as broken. The reservation is unchanged. */
     REPORTED_BROKEN,
     /** An account's imported dates were converted to a new time zone. */
-    ACCOUNT_DATES_CONVERTED;
+    ACCOUNT_DATES_CONVERTED,
+    /** The period of a loan or an allocation was converted to a new time zone. Its days are unchanged. */
+    LOAN_PERIOD_CONVERTED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

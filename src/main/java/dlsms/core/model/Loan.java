@@ -54,9 +54,13 @@ public record Loan(
             return days.first().isAfter(old.days.first()) && slot.start().isAfter(now);
         }
 
-        /** Returns whether a holder would lose days that are not over, if this term replaced the old one. */
+        /** Returns whether this term ends on an earlier day than the old one, or starts after it. */
         public boolean lacksDaysOf(Term old, Instant now) {
             return startsAfter(old, now) || days.last().isBefore(old.days.last());
+        }
+
+        public Term withSlot(Slot next) {
+            return new Term(days, next, extensionDays, extended, ended);
         }
 
         public Term endedAt(Instant now) {

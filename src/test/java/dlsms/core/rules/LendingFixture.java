@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.lot.DrawOrder;
 import dlsms.core.lot.PublicNumber;
 import dlsms.core.model.Actor;
@@ -15,6 +16,7 @@ import dlsms.core.model.LoanRecord;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
 import dlsms.core.model.command.AllocationCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -101,6 +104,18 @@ public final class LendingFixture {
     /** Returns a date range, given as offsets in days from today. */
     public RuleTerms.Days days(int first, int last) {
         return days(library.now(), first, last);
+    }
+
+    /** Returns the command that gives all branches a time zone with this fixed offset. */
+    public static LibraryCommand setsUtcOffset(int hours) {
+        var zone = new ZoneOffsets(
+                "Here", "a", List.of(new ZoneOffsets.Change(Instant.EPOCH, 3_600 * hours)), Library.hour(1_000_000));
+        return new LibraryCommand.SetOpeningHours(
+                Scope.ALL,
+                Optional.of(new LibraryCommand.UsualHours(Optional.of(zone), new TreeMap<>())),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                true);
     }
 
     static RuleTerms.Days days(Instant now, int first, int last) {

@@ -87,6 +87,9 @@ public final class LendingGenerator implements CommandGenerator {
                             new AllocationTerms.Applicants(List.of(), true, new TreeMap<>(Map.of("PhD", 3)))),
                     random.nextBoolean()));
         }
+        if (kind == 26) {
+            return staff(LendingFixture.setsUtcOffset(random.nextInt(-11, 14)));
+        }
         if (kind < 75 && !running.isEmpty()) {
             return allocationCommand(pick(running), book, now);
         }

@@ -18,6 +18,8 @@ public enum Behaviour {
     IMPORTS_KEEP_ISSUED_KEYS(Level.SEVEN),
     /** An imported row can notify the loan's holder. */
     IMPORTED_LOAN_NOTICES(Level.SEVEN),
+    /** Loans and allocations keep their local times when the time zone changes. */
+    LOCAL_LOAN_PERIODS(Level.SEVEN),
     /** An import ends the password of a self-registered account. */
     SELF_REGISTRATION_CHECK(Level.SEVEN),
     /** Users can undo their own move, and an undo keeps an exemption from checking in. */

@@ -8,19 +8,25 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.state.Calendars;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.eligibility.LocalDayRules;
+import dlsms.core.rules.loans.LoanZoneChange;
 import dlsms.core.rules.seating.Displacement;
 import dlsms.core.rules.settings.HoursChange;
 import dlsms.core.rules.waitlist.OfferWithdrawals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Sets opening hours. {@link LocalDayRules} checks reservations against them. */
@@ -69,7 +75,10 @@ public final class OpeningHoursRules {
         List<Seat> seats = context.state().seats().stream()
                 .filter(seat -> scopes.stream().anyMatch(place -> place.contains(seat)))
                 .toList();
-        Displacement displacement = findAffected(context, seats, scope, otherChanged, after);
+        List<Scope> changedPlaces =
+                Stream.concat(Stream.of(scope), otherChanged.stream()).toList();
+        List<LibraryEvent> loanEvents = convertLoans(context, changedPlaces, after);
+        Displacement displacement = findAffected(context, seats, changedPlaces, after, loanEvents);
         if (!command.cancelReservations()
                 && !command.cancelAll()
                 && !displacement.losses().isEmpty()) {
@@ -84,8 +93,28 @@ public final class OpeningHoursRules {
         Decision settingsDecision = store(scope, before, after);
         events.addAll(settingsDecision.events());
         otherChanged.forEach(place -> events.addAll(store(place, before, after).events()));
-        events.addAll(withdrawOffers(context, seats, after));
+        events.addAll(loanEvents);
+        List<WaitlistEntry> withdrawn =
+                recordsBefore(loanEvents, WaitlistEntry.class).toList();
+        events.addAll(withdrawOffers(context, seats, after, withdrawn));
         return new Decision(settingsDecision.outcome(), List.copyOf(events));
+    }
+
+    private static List<LibraryEvent> convertLoans(RuleContext context, List<Scope> changedPlaces, Calendars after) {
+        Calendars before = context.state().calendars();
+        boolean changesZone = changedPlaces.stream()
+                .anyMatch(
+                        place -> !before.at(place).zone().equals(after.at(place).zone()));
+        return changesZone && context.has(Behaviour.LOCAL_LOAN_PERIODS)
+                ? LoanZoneChange.events(context, after)
+                : List.of();
+    }
+
+    private static <R> Stream<R> recordsBefore(List<LibraryEvent> events, Class<R> type) {
+        return events.stream()
+                .flatMap(event -> event.recordChange().flatMap(LibraryEvent.Changed::before).stream())
+                .filter(type::isInstance)
+                .map(type::cast);
     }
 
     private static Decision store(Scope place, Calendars before, Calendars after) {
@@ -93,29 +122,47 @@ public final class OpeningHoursRules {
         return Decision.ofSettings(Cause.OPENING_HOURS_SET, before.get(place), hours, hours.isEmpty());
     }
 
-    /** Withdraws the offers for times that are now closed. Their users keep their positions on the waitlist. */
-    private static List<LibraryEvent> withdrawOffers(RuleContext context, List<Seat> seats, Calendars newCalendars) {
+    /**
+     * Withdraws the offers for times that are now closed. Their users keep their positions on the waitlist.
+     *
+     * @param withdrawn the entries whose offers this command has already withdrawn
+     */
+    private static List<LibraryEvent> withdrawOffers(
+            RuleContext context, List<Seat> seats, Calendars newCalendars, List<WaitlistEntry> withdrawn) {
         return seats.stream()
                 .filter(seat -> !context.state().offersOf(seat.id()).isEmpty())
                 .flatMap(seat -> OfferWithdrawals.withdrawOffers(
                         context,
                         seat.id(),
-                        (entry, remainingSlot) ->
-                                OfferWithdrawals.isOfferUnusable(newCalendars.at(seat), entry, remainingSlot))
+                        (entry, remainingSlot) -> !withdrawn.contains(entry)
+                                && OfferWithdrawals.isOfferUnusable(newCalendars.at(seat), entry, remainingSlot))
                         .stream())
                 .toList();
     }
 
     private static Displacement findAffected(
-            RuleContext context, List<Seat> seats, Scope scope, List<Scope> otherChanged, Calendars newCalendars) {
+            RuleContext context,
+            List<Seat> seats,
+            List<Scope> changedPlaces,
+            Calendars newCalendars,
+            List<LibraryEvent> loanEvents) {
         Calendars oldCalendars = context.state().calendars();
-        Slot period = Stream.concat(Stream.of(scope), otherChanged.stream())
+        Slot period = changedPlaces.stream()
                 .map(place ->
                         OpeningHours.affectedPeriod(oldCalendars.get(place), newCalendars.get(place), context.now()))
                 .reduce(Slot::union)
                 .orElseThrow();
         var displacement = new Displacement(context, newCalendars);
-        seats.forEach(seat -> displacement.addHoursChange(seat, period));
+        Set<SeatId> lentSeats = new TreeSet<>();
+        for (LibraryEvent event : loanEvents) {
+            if (event instanceof LibraryEvent.Changed changed && changed.record() instanceof Seat lent) {
+                displacement.addSeatChange((Seat) changed.before().orElseThrow(), lent); // covers the new hours too
+                lentSeats.add(lent.id());
+            }
+        }
+        seats.stream()
+                .filter(seat -> !lentSeats.contains(seat.id()))
+                .forEach(seat -> displacement.addHoursChange(seat, period));
         return displacement;
     }
 

@@ -29,7 +29,7 @@ record LoanNoticeCheck(LoanUpdate update, LoanBook book) {
             case PLACE_OFFERED, PLACE_REPLACED, PLACE_IMPROVED, PLACE_ACCEPTED ->
                 activeApplication().filter(this::hasSameAward).isPresent();
             case LOAN_MADE, LOAN_EXTENDED, LOAN_ENDS_SOON ->
-                currentLoan().map(Loan::term).equals(update.loan().map(Loan::term));
+                currentLoan().filter(this::hasSameTerm).isPresent();
             case KEY_OVERDUE ->
                 currentLoan()
                         .filter(latest -> latest.key().mustBeReturned()
@@ -66,6 +66,12 @@ record LoanNoticeCheck(LoanUpdate update, LoanBook book) {
     private boolean hasSameAward(Application latest) {
         return latest.award().place() == update.place()
                 && latest.award().answerBy().isPresent() == update.deadline().isPresent();
+    }
+
+    /** Ignores the slot, which changes with the time zone. */
+    private boolean hasSameTerm(Loan latest) {
+        Loan.Term announced = update.loan().orElseThrow().term();
+        return latest.term().withSlot(announced.slot()).equals(announced);
     }
 
     private Optional<Loan> currentLoan() {

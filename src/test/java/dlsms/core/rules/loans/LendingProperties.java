@@ -52,7 +52,7 @@ public class LendingProperties {
     /** The event causes that lending commands must cover. {@code LibraryProperties} covers all other causes. */
     public static final Set<Cause> CAUSES = Stream.of(
                     EnumSet.range(Cause.LOAN_PLACE_ADDED, Cause.APPLICATION_FORGOTTEN),
-                    EnumSet.of(Cause.LOAN_USED, Cause.LOAN_USE_ERASED))
+                    EnumSet.of(Cause.LOAN_USED, Cause.LOAN_USE_ERASED, Cause.LOAN_PERIOD_CONVERTED))
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 

@@ -28,6 +28,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.LendingFixture;
 import dlsms.core.rules.Library;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,36 @@ class LoanRulesTest {
         assertThat(library.does(
                         new AddLoanPlaces("main", "basement", LoanPlace.Kind.LOCKER, List.of("l1", "L3"), List.of())))
                 .isEqualTo(new Outcome.Imported(1, 0));
+    }
+
+    @Test
+    void loansAndAllocationsKeepTheirDaysInANewTimeZone() {
+        lend(1, 1, 0, 30);
+        term.announce(2);
+        Slot loan = term.loan(1).term().slot();
+        Slot allocation = term.allocation().period();
+
+        library.does(LendingFixture.setsUtcOffset(2));
+
+        Duration offset = Duration.ofHours(2);
+        assertThat(term.loan(1).term().slot())
+                .isEqualTo(new Slot(loan.start(), loan.end().minus(offset)));
+        assertThat(term.allocation().period())
+                .isEqualTo(new Slot(
+                        allocation.start().minus(offset), allocation.end().minus(offset)));
+        assertThat(lend(1, 2, 31, 60)).isEqualTo("done");
+    }
+
+    @Test
+    void reservationGivesWayToALoanThatStartsEarlierInANewTimeZone() {
+        lend(SEAT_PLACE, 1, 1, 30);
+        Slot evening = Library.hours(15, 16); // until midnight UTC
+        assertThat(resultOf(library.reserve(2, 1, evening))).isEqualTo("done");
+
+        library.does(LendingFixture.setsUtcOffset(2));
+
+        assertThat(library.state.findOverlapping(new SeatId(1), evening)).isEmpty();
+        assertThat(resultOf(library.reserve(3, 1, evening))).isEqualTo("SEAT_LENT");
     }
 
     @Test
