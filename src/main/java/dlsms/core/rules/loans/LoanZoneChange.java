@@ -1,17 +1,18 @@
 package dlsms.core.rules.loans;
 
-import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.hours.Calendar;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Loan;
+import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.RuleContext;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /** Converts the periods of loans and allocations to a new time zone, so that they still begin and end at midnight. */
 public final class LoanZoneChange {
@@ -33,7 +34,10 @@ public final class LoanZoneChange {
     }
 
     private void convert(Allocation allocation) {
-        Slot period = convert(allocation.period(), allocation.terms().branch());
+        Slot period = convert(
+                allocation.period(),
+                allocation.terms().days(),
+                allocation.terms().branch());
         if (!period.equals(allocation.period())) {
             draft.update(Cause.LOAN_PERIOD_CONVERTED, allocation, allocation.withPeriod(period));
             allocation.terms().places().forEach(draft::markPlaceChanged);
@@ -45,23 +49,25 @@ public final class LoanZoneChange {
             return;
         }
         String branch = draft.loanBook().place(loan.place()).orElseThrow().branch();
-        Slot slot = convert(loan.term().slot(), branch);
+        Slot slot = convert(loan.term().slot(), loan.term().days(), branch);
         if (!slot.equals(loan.term().slot())) {
             draft.update(
                     Cause.LOAN_PERIOD_CONVERTED, loan, loan.with(loan.term().withSlot(slot)));
         }
     }
 
-    /** Keeps the local times of a future start and end. The past doesn't change. */
-    private Slot convert(Slot slot, String branch) {
-        ZoneOffsets oldZone = LoanRules.calendar(draft.context(), branch).zone();
-        ZoneOffsets newZone = newCalendars.at(new Scope(branch, "")).zone();
-        if (oldZone.equals(newZone)) {
+    private Slot convert(Slot slot, RuleTerms.Days days, String branch) {
+        Calendar calendar = newCalendars.at(new Scope(branch, ""));
+        if (calendar.zone().equals(LoanRules.calendar(draft.context(), branch).zone())) {
             return slot;
         }
-        UnaryOperator<Instant> convert = time -> time.isAfter(draft.now())
-                ? draft.context().notBeforeNow(newZone.toInstant(oldZone.toLocal(time)))
-                : time;
-        return new Slot(convert.apply(slot.start()), convert.apply(slot.end()));
+        Slot local = days.toSlot(calendar);
+        Instant start = moveWithinFuture(slot.start(), local.start());
+        return new Slot(start, Collections.max(List.of(start, moveWithinFuture(slot.end(), local.end()))));
+    }
+
+    /** A new time zone neither changes the past, nor starts or ends a loan at once. */
+    private Instant moveWithinFuture(Instant from, Instant to) {
+        return from.isAfter(draft.now()) && to.isAfter(draft.now()) ? to : from;
     }
 }

@@ -29,6 +29,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.rules.LendingFixture;
 import dlsms.core.rules.Library;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,18 @@ class LoanRulesTest {
                 .isEqualTo(new Slot(
                         allocation.start().minus(offset), allocation.end().minus(offset)));
         assertThat(lend(1, 2, 31, 60)).isEqualTo("done");
+    }
+
+    @Test
+    void timeZoneThatIsCorrectedAgainDoesNotEndALoan() {
+        lend(1, 1, 0, 0);
+        Instant midnight = term.loan(1).end();
+        term.advance(Duration.ofHours(12));
+
+        library.does(LendingFixture.setsUtcOffset(8));
+        library.does(LendingFixture.setsUtcOffset(1));
+
+        assertThat(term.loan(1).end()).isEqualTo(midnight.minus(Duration.ofHours(1)));
     }
 
     @Test
