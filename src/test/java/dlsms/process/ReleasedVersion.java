@@ -15,7 +15,7 @@ public enum ReleasedVersion {
     FIFTH("ed8f78a41fb3b4553b563fa753f37a0ef54da80f", 4),
     SIXTH("fe1f69eebda8726f9fe78bc3d53d0a9fcc6642a5", 5),
     SEVENTH("9f65820ff767fde62c438176ffa956556e67b6c1", 6),
-    EIGHTH("1016b0e18f28bd069245fe40b746a5f8a27ae235", 7);
+    EIGHTH("7aa367aa47acc2b085a22c464a4984c8d3cc7777", 7);
 
     /**
      * The release at {@code Level.OLDEST}, from which a cluster upgrades node by node. It is the only one that
